@@ -48,6 +48,19 @@
       <artifactId>spring-boot-starter-webmvc-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A test holds the server of an embedded member against the server of a service. -->
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-embedded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Derives the schemas of openapi.json from records. -->
+    <dependency>
+      <groupId>com.github.victools</groupId>
+      <artifactId>jsonschema-generator</artifactId>
+      <version>5.0.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -52,15 +52,15 @@
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-ip</artifactId>
     </dependency>
-    <!-- Spring Security's filters without its configuration and its starter: docs/decisions/0012. -->
-    <dependency>
-      <groupId>org.springframework.security</groupId>
-      <artifactId>spring-security-web</artifactId>
-    </dependency>
     <!-- A service brings the server and Spring's web framework. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-webmvc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-websocket</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

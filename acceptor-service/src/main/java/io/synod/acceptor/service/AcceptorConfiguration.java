@@ -8,14 +8,9 @@ import io.synod.node.acceptor.AcceptorPart;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The endpoint and the meters of a node's acceptor. A replica imports them too. */
+/** The meters of a node's acceptor. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
 public class AcceptorConfiguration {
-
-    @Bean
-    RejoinEndpoint rejoinEndpoint(ServerNode node) {
-        return new RejoinEndpoint(node.acceptor().rejoins());
-    }
 
     @Bean
     AcceptorMetrics acceptorMetrics(ServerNode node, PropertyValues properties) {

@@ -1,6 +1,7 @@
 package io.synod.acceptor.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
@@ -9,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.synod.acceptor.AcceptorView;
 import io.synod.node.ServerNode;
 import io.synod.node.acceptor.Rejoins;
+import io.synod.node.problem.ProblemException;
 import io.synod.observability.NodeMetrics;
 import io.synod.protocol.LogId;
 import io.synod.protocol.message.AcceptorBeacon.Status;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration;
@@ -27,7 +28,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.http.ProblemDetail;
 
 class AcceptorConfigurationTests {
 
@@ -78,13 +78,12 @@ class AcceptorConfigurationTests {
     @Test
     void rejoinIsRefusedWithTheReasonWhereThereIsNothingToRejoin() {
         runner.run(context -> {
-            WebEndpointResponse<Object> answer = context.getBean(RejoinEndpoint.class).rejoin();
-            assertThat(answer.getStatus()).isEqualTo(409);
-            assertThat(answer.getBody()).isInstanceOfSatisfying(ProblemDetail.class, problem -> assertThat(
-                    problem.getDetail()).contains("acceptor 0 cannot rejoin: its log is being formed"));
-            assertThat(context.getBean(RejoinEndpoint.class).standing().getBody())
-                    .isInstanceOfSatisfying(Rejoins.Standing.class,
-                            standing -> assertThat(standing.status()).isEqualTo(Status.FORMING));
+            Rejoins rejoins = context.getBean(ServerNode.class).acceptor().rejoins();
+            assertThatThrownBy(rejoins::rejoin)
+                    .hasMessageContaining("acceptor 0 cannot rejoin: its log is being formed")
+                    .isInstanceOfSatisfying(ProblemException.class,
+                            refusal -> assertThat(refusal.status()).isEqualTo(409));
+            assertThat(rejoins.standing().status()).isEqualTo(Status.FORMING);
         });
     }
 

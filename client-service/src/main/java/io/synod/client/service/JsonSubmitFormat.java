@@ -1,5 +1,6 @@
 package io.synod.client.service;
 
+import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import jakarta.websocket.RemoteEndpoint;
@@ -11,9 +12,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ProblemDetail;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -120,11 +119,11 @@ final class JsonSubmitFormat implements SubmitFormat {
     }
 
     /** Returns the last members of an outcome, and its closing brace. */
-    private static String membersOf(ProblemDetail problem) {
+    private static String membersOf(ProblemException problem) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members.put("problem", String.valueOf(problem.getType()).substring(ProblemType.PREFIX.length()));
-        members.put("detail", problem.getDetail());
-        members.putAll(Objects.requireNonNullElse(problem.getProperties(), Map.of()));
+        members.put("problem", problem.type().uri().toString().substring(ProblemType.PREFIX.length()));
+        members.put("detail", problem.getMessage());
+        members.putAll(problem.properties());
         return JsonMapper.shared().writeValueAsString(members).substring(1);
     }
 

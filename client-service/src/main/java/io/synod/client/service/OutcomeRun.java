@@ -1,9 +1,9 @@
 package io.synod.client.service;
 
+import io.synod.node.problem.ProblemException;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.ValueOutcome;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ProblemDetail;
 
 /**
  * What became of values with consecutive numbers, as their submitter is told.
@@ -15,7 +15,7 @@ import org.springframework.http.ProblemDetail;
  * @param index the index of the first in its instance, the next follow it; below 0 if it is not known, or there is none
  * @param problem why an append, or values with labels, were not submitted; null for any other outcome
  */
-record OutcomeRun(Status status, long number, int count, long instance, int index, @Nullable ProblemDetail problem) {
+record OutcomeRun(Status status, long number, int count, long instance, int index, @Nullable ProblemException problem) {
 
     OutcomeRun(Status status, long number, int count, long instance, int index) {
         this(status, number, count, instance, index, null);
@@ -72,7 +72,7 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
         };
     }
 
-    static OutcomeRun refused(long number, int count, ProblemDetail problem) {
+    static OutcomeRun refused(long number, int count, ProblemException problem) {
         return new OutcomeRun(Status.NOT_SUBMITTED, number, count, 0, -1, problem);
     }
 

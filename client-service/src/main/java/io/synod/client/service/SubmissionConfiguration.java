@@ -1,11 +1,12 @@
 package io.synod.client.service;
 
 import io.synod.client.ClientSettings;
+import io.synod.node.api.SubmitApi;
 import io.synod.node.client.ClientPart;
+import io.synod.node.http.Binding;
 import io.synod.node.status.NodeViews;
 import io.synod.submission.ByteBudget;
 import io.synod.submission.Submissions;
-import jakarta.servlet.http.HttpServlet;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,18 +14,12 @@ import org.springframework.context.annotation.Import;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The calls that submit values through a {@link ClientPart}, and the client's meters. A replica imports them too. Whoever imports
- * them gives a {@link Source}, and has the servlet of {@link Posts} answer {@code POST /api/values}.
+ * The calls that submit values through a {@link ClientPart}, and the client's meters. A replica imports them too.
+ * The importing configuration gives a {@link Source}.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(SubmitWebSocketConfiguration.class)
 public class SubmissionConfiguration {
-
-    /** The path at which values are posted. */
-    public static final String PATH = ValuesServlet.PATH;
-
-    /** The path at which appends are posted. */
-    public static final String APPENDS_PATH = ValuesServlet.APPENDS_PATH;
 
     /** Time for an outcome that falls at the deadline to come out of the loop. */
     private static final Duration OUTCOME_MARGIN = Duration.ofSeconds(2);
@@ -35,9 +30,6 @@ public class SubmissionConfiguration {
      * @param views the views of the node that runs the client
      */
     public record Source(ClientPart client, NodeViews views) {}
-
-    /** Holds the servlet, which as a bean of its own Spring Boot would map to a path. */
-    public record Posts(HttpServlet servlet) {}
 
     @Bean
     ClientSettings clientSettings(Source source) {
@@ -66,9 +58,20 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    Posts posts(Submissions submissions, ClientSettings settings, ByteBudget budget, JsonMapper mapper) {
+    SubmitHandlers submitHandlers(Submissions submissions, ClientSettings settings, ByteBudget budget,
+            JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new Posts(new ValuesServlet(submissions::submitInTurn, submissions, settings.valueBytesMax(), budget,
-                wait, mapper));
+        return new SubmitHandlers(submissions::submitInTurn, submissions, settings.valueBytesMax(), budget, wait,
+                mapper);
+    }
+
+    @Bean
+    Binding valueCall(SubmitHandlers handlers) {
+        return new Binding(SubmitApi.VALUE, handlers::value);
+    }
+
+    @Bean
+    Binding appendCall(SubmitHandlers handlers) {
+        return new Binding(SubmitApi.APPEND, handlers::append);
     }
 }

@@ -1,23 +1,17 @@
 package io.synod.client.service;
 
-import io.synod.http.Problems;
-import io.synod.http.WebSocketGuard;
+import io.synod.http.Handshakes;
+import io.synod.node.http.Request;
+import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
-import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.server.ServerHttpRequest;
-import org.springframework.http.server.ServerHttpResponse;
-import org.springframework.http.server.ServletServerHttpRequest;
-import org.springframework.web.socket.WebSocketHandler;
-import org.springframework.web.socket.server.HandshakeInterceptor;
 
 /**
- * What a WebSocket that submits values asks for: {@code keys}, which makes {@code KEYS:NUMBER} the idempotency key of each value.
- * What is wrong is answered before the upgrade, as a problem.
+ * Reads the request for a WebSocket that submits values. The parameter {@code keys} makes {@code KEYS:NUMBER} the
+ * idempotency key of each value.
  */
-final class SubmitHandshake implements HandshakeInterceptor {
+final class SubmitHandshake implements Handshakes.Admission {
 
     /** The attribute that holds the beginning of the keys, if there are any. */
     static final String KEYS = "synod.keys";
@@ -26,36 +20,25 @@ final class SubmitHandshake implements HandshakeInterceptor {
     private static final int KEYS_CHARS_MAX = 44;
 
     private final Submitters submitters;
-    private final WebSocketGuard guard;
 
-    SubmitHandshake(Submitters submitters, WebSocketGuard guard) {
+    SubmitHandshake(Submitters submitters) {
         this.submitters = submitters;
-        this.guard = guard;
     }
 
     @Override
-    public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
-            Map<String, Object> attributes) throws IOException {
-        if (!guard.passes(request, response)) {
-            return false;
-        }
-        if (!(request instanceof ServletServerHttpRequest servlet)) {
-            throw new IllegalStateException("the handshake comes from no servlet: " + request.getClass());
-        }
-        for (Map.Entry<String, String[]> parameter : servlet.getServletRequest().getParameterMap().entrySet()) {
-            String wrong = wrong(parameter.getKey(), parameter.getValue());
+    public Map<String, Object> admit(Request request) {
+        request.query().forEach((name, values) -> {
+            String wrong = wrong(name, values);
             if (wrong != null) {
-                return guard.refuse(response, Problems.of(HttpStatus.BAD_REQUEST, wrong));
+                throw ProblemException.badRequest(wrong);
             }
-            if (parameter.getKey().equals("keys")) {
-                attributes.put(KEYS, parameter.getValue()[0]);
-            }
-        }
+        });
         if (submitters.count() >= Submitters.MAX) {
-            return guard.refuse(response, Problems.of(HttpStatus.SERVICE_UNAVAILABLE, ProblemType.OVERLOADED,
-                    "there are " + Submitters.MAX + " WebSockets that submit, and no more are taken"));
+            throw ProblemException.unavailable(ProblemType.OVERLOADED,
+                    "there are " + Submitters.MAX + " WebSockets that submit, and no more are taken");
         }
-        return true;
+        String[] keys = request.query().get("keys");
+        return keys == null ? Map.of() : Map.of(KEYS, keys[0]);
     }
 
     private static @Nullable String wrong(String name, String[] values) {
@@ -71,7 +54,4 @@ final class SubmitHandshake implements HandshakeInterceptor {
         };
     }
 
-    @Override
-    public void afterHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
-            @Nullable Exception exception) {}
 }

@@ -1,7 +1,6 @@
 package io.synod.client.service;
 
-import io.synod.http.Problems;
-import io.synod.node.problem.ProblemType;
+import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.EndingWebSocket;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.AtomicAppend;
@@ -20,8 +19,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.ProblemDetail;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketSession;
 
@@ -160,11 +157,11 @@ final class Submitter implements EndingWebSocket {
         }
     }
 
-    private static ProblemDetail beyondBound(IllegalArgumentException why) {
-        return Problems.of(HttpStatus.BAD_REQUEST, ProblemType.BAD_REQUEST, String.valueOf(why.getMessage()));
+    private static ProblemException beyondBound(IllegalArgumentException why) {
+        return ProblemException.badRequest(String.valueOf(why.getMessage()));
     }
 
-    private void refuse(long number, int count, ProblemDetail problem) throws InterruptedException {
+    private void refuse(long number, int count, ProblemException problem) throws InterruptedException {
         for (int from = 0; from < count && enter(Math.min(WINDOW, count - from)); from += WINDOW) {
             outcomes.add(OutcomeRun.refused(number + from, Math.min(WINDOW, count - from), problem));
         }

@@ -7,13 +7,15 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.config.ClientServices;
 import io.synod.http.ApiPageConfiguration;
 import io.synod.http.PageHeaders;
-import io.synod.learner.service.console.ClusterController;
+import io.synod.learner.service.console.ClusterHandler;
 import io.synod.learner.service.console.ClusterView;
 import io.synod.node.ServerNode;
+import io.synod.node.api.NodeApi;
+import io.synod.node.http.Binding;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.report.NodeJson;
-import io.synod.observability.PaxosEndpoint;
+import io.synod.node.report.NodeReport;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.Node;
@@ -50,10 +52,10 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
     private static final Set<Status> NOT_READY = Set.of(Status.DOWN, Status.OUT_OF_SERVICE);
 
     @Bean
-    ClusterController clusterController(
+    Binding clusterCall(
             ServerNode server,
             PropertyValues properties,
-            PaxosEndpoint endpoint,
+            NodeReport report,
             ServiceCalls calls,
             ClientServices clientServices,
             Subscribers subscribers,
@@ -63,16 +65,16 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
         PeerDirectory peers = server.transport().peers();
         NodeId self = server.core().identity().nodeId();
         ClusterView view = new ClusterView(
-                new ClusterView.Self(self, () -> NodeJson.VIEWS.valueToTree(endpoint.paxos()), () -> isReady(health)),
+                new ClusterView.Self(self, () -> NodeJson.VIEWS.valueToTree(report.describe()), () -> isReady(health)),
                 () -> addresses(node, peers), () -> node.memberships().newest().quorums(),
                 clientServices, calls, System::nanoTime);
-        ClusterController.Abilities abilities = new ClusterController.Abilities(
+        ClusterHandler.Abilities abilities = new ClusterHandler.Abilities(
                 properties.get(CAN_TRIM),
                 // A replica takes values itself.
                 () -> clientServices.get().size() + (description.role() == NodeType.REPLICA ? 1 : 0),
                 subscribers.max());
-        return new ClusterController(view, description.cluster().name(), () -> node.memberships().newest(),
-                self.toString(), abilities, subscribers::count);
+        return new Binding(NodeApi.CLUSTER, new ClusterHandler(view, description.cluster().name(),
+                () -> node.memberships().newest(), self.toString(), abilities, subscribers::count));
     }
 
     /** A service whose configuration has switched the readiness probe off counts as ready. */

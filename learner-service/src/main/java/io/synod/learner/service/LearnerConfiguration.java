@@ -6,16 +6,13 @@ import static io.synod.cluster.PaxosProperties.SUBSCRIBERS_MAX;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.config.ClientServices;
-import io.synod.http.ProblemJson;
-import io.synod.http.TicketController;
-import io.synod.http.Tickets;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogWatch;
 import io.synod.node.ServerNode;
+import io.synod.node.api.SubmitApi;
+import io.synod.node.http.Binding;
 import io.synod.node.learner.LearnerPart;
-import io.synod.node.reading.PageRooms;
 import io.synod.node.reading.Subscribers;
-import io.synod.node.reading.ValueJson;
 import io.synod.node.status.StoreProbe;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationListener;
@@ -24,11 +21,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The REST calls, WebSocket, endpoints and meters of a node's learner. A replica imports them too. */
+/** The WebSocket and the meters of a node's learner. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
 @Import(LearnerWebSocketConfiguration.class)
 public class LearnerConfiguration {
@@ -56,41 +50,6 @@ public class LearnerConfiguration {
     }
 
     @Bean
-    CheckpointController checkpointController(LearnerPart learner) {
-        return new CheckpointController(learner.checkpointCalls());
-    }
-
-    @Bean
-    StreamsController streamsController(LearnerPart learner) {
-        return new StreamsController(learner);
-    }
-
-    @Bean
-    LogStateController logStateController(LearnerPart learner) {
-        return new LogStateController(learner.states());
-    }
-
-    @Bean
-    PositionController positionController(LearnerPart learner) {
-        return new PositionController(learner.readPoints());
-    }
-
-    @Bean
-    PeerController peerController(LearnerPart learner) {
-        return new PeerController(learner.peerServer());
-    }
-
-    @Bean
-    TrimEndpoint trimEndpoint(LearnerPart learner) {
-        return new TrimEndpoint(learner.trims());
-    }
-
-    @Bean
-    BackupEndpoint backupEndpoint(LearnerPart learner) {
-        return new BackupEndpoint(learner.backups());
-    }
-
-    @Bean
     LearnerMetrics learnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscribers,
             PropertyValues properties) {
         return new LearnerMetrics(node.views(), learner.probe(), learner.log(), subscribers, learner.readPoints(),
@@ -102,43 +61,17 @@ public class LearnerConfiguration {
         return new ConsumerMetrics(learner.summaries());
     }
 
-    @Bean
-    PageLimit pageLimit() {
-        return new PageLimit(PageRooms.USUAL);
-    }
-
-    @Bean
-    WebMvcConfigurer learnerWebConfigurer(PageLimit pageLimit) {
-        return new WebMvcConfigurer() {
-            @Override
-            public void addInterceptors(InterceptorRegistry registry) {
-                registry.addInterceptor(pageLimit);
-            }
-        };
-    }
-
-    @Bean
-    ValuesController valuesController(
-            DeliveredLog log, Subscribers subscribers, PageLimit pageLimit, JsonMapper mapper) {
-        ValueStream streams = new ValueStream(log, subscribers, new ValueJson(mapper), new ProblemJson(mapper));
-        return new ValuesController(log, subscribers.watch(), pageLimit, streams);
-    }
-
     /** A replica takes values itself. */
     @Bean
     @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
-    SubmissionController submissionController(ClientServices services, ServiceCalls calls) {
-        return new SubmissionController(services, calls);
+    Binding relayedValueCall(ClientServices services, ServiceCalls calls) {
+        return new Binding(SubmitApi.VALUE, new SubmissionRelay(services, calls)::submit);
     }
 
     @Bean
-    TicketController ticketController(Tickets tickets) {
-        return new TicketController(tickets);
-    }
-
-    @Bean
-    LearnerProblemAdvice learnerProblemAdvice() {
-        return new LearnerProblemAdvice();
+    @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
+    Binding relayedAppendCall(ClientServices services, ServiceCalls calls) {
+        return new Binding(SubmitApi.APPEND, new SubmissionRelay(services, calls)::append);
     }
 
     @Bean

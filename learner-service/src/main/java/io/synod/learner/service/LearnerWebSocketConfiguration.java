@@ -1,13 +1,13 @@
 package io.synod.learner.service;
 
-import static io.synod.cluster.PaxosProperties.ALLOWED_ORIGINS;
-
 import io.synod.cluster.PropertyValues;
-import io.synod.http.ProblemJson;
+import io.synod.http.Handshakes;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.api.ReadApi;
+import io.synod.node.http.Binding;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.ValueJson;
-import java.util.Set;
+import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.socket.config.annotation.EnableWebSocket;
@@ -16,10 +16,7 @@ import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry
 import org.springframework.web.socket.server.standard.ServletServerContainerFactoryBean;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Registers the WebSocket. A page of another origin may open it only if {@code paxos.learner.allowed-origins} names the
- * origin; programs that send no origin always may.
- */
+/** Serves {@link ReadApi#WEB_SOCKET}. */
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocket
 class LearnerWebSocketConfiguration implements WebSocketConfigurer {
@@ -28,16 +25,17 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
     private static final int RECEIVED_BYTES_MAX = 512;
 
     private final ValuesWebSocketHandler handler;
-    private final ValuesHandshake handshake;
-    private final PropertyValues properties;
 
     LearnerWebSocketConfiguration(
             DeliveredLog log, JsonMapper mapper, Subscribers subscribers, PropertyValues properties) {
         this.handler = new ValuesWebSocketHandler(log, new ValueJson(mapper), subscribers,
                 Subscribers.silenceNanosMax(properties));
-        this.handshake = new ValuesHandshake(subscribers, Set.copyOf(properties.get(ALLOWED_ORIGINS)),
-                new ProblemJson(mapper));
-        this.properties = properties;
+    }
+
+    @Bean
+    Binding subscribeCall(Subscribers subscribers) {
+        return Handshakes.bind(ReadApi.WEB_SOCKET,
+                request -> Map.of(ValuesWebSocketHandler.SUBSCRIPTION, subscribers.admit(request.query())));
     }
 
     @Bean
@@ -50,8 +48,6 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
 
     @Override
     public void registerWebSocketHandlers(WebSocketHandlerRegistry registry) {
-        registry.addHandler(handler, "/ws/values")
-                .addInterceptors(handshake)
-                .setAllowedOrigins(properties.get(ALLOWED_ORIGINS).toArray(String[]::new));
+        Handshakes.register(registry, ReadApi.WEB_SOCKET, handler);
     }
 }

@@ -24,9 +24,12 @@ import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 
 /**
  * {@code /ws/values}: every delivered value in order, as one JSON text frame each, or with a subprotocol of
- * {@link Frames#PROTOCOLS} as binary frames of many. {@link ValuesHandshake} has read what is asked for.
+ * {@link Frames#PROTOCOLS} as binary frames of many. The handler of the call has read what is asked for.
  */
 final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements SubProtocolCapable {
+
+    /** The attribute that holds the {@link Subscription}. */
+    static final String SUBSCRIPTION = "synod.subscription";
 
     /** The attribute that holds the {@link Subscriber}. */
     private static final String SUBSCRIBER = "synod.subscriber";
@@ -56,7 +59,7 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
     public void afterConnectionEstablished(WebSocketSession socket) throws IOException {
         Session session = socket instanceof NativeWebSocketSession owner ? owner.getNativeSession(Session.class) : null;
         if (session == null
-                || !(socket.getAttributes().get(ValuesHandshake.SUBSCRIPTION) instanceof Subscription subscription)) {
+                || !(socket.getAttributes().get(SUBSCRIPTION) instanceof Subscription subscription)) {
             throw new IllegalStateException("a WebSocket that came by no handshake of ours");
         }
         session.getUserProperties().put(SEND_TIMEOUT, TimeUnit.NANOSECONDS.toMillis(silenceNanosMax));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.node.http.CallServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -55,6 +56,9 @@ class GuardedLearnerTests {
     @Autowired
     private List<RequestMappingInfoHandlerMapping> mappings;
 
+    @Autowired
+    private CallServer server;
+
     private HttpResponse<String> call(String method, String path, @Nullable String token) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .method(method, HttpRequest.BodyPublishers.ofString("{}"))
@@ -69,9 +73,10 @@ class GuardedLearnerTests {
         return call(method, path, token).statusCode();
     }
 
-    /** Every call that a mapping of this service takes, such as {@code PUT /api/checkpoints/1}. */
+    /** Returns every call that the table or Spring serves here, such as {@code PUT /api/checkpoints/1}. */
     private Set<String> calls() {
         Set<String> calls = new TreeSet<>();
+        server.calls().forEach(call -> calls.add(call.toString().replaceAll("\\{[^}]*}", "1")));
         mappings.forEach(mapping -> mapping.getHandlerMethods()
                 .forEach((info, _) -> info.getPatternValues().forEach(pattern -> methods(info)
                         .forEach(method -> calls.add(method + " "

@@ -4,14 +4,9 @@ import io.synod.node.ServerNode;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The endpoint and the meters of a node's proposer. A replica imports them too. */
+/** The meters of a node's proposer. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
 public class ProposerConfiguration {
-
-    @Bean
-    MembersEndpoint membersEndpoint(ServerNode node) {
-        return new MembersEndpoint(node.proposer().members());
-    }
 
     @Bean
     ProposerMetrics proposerMetrics(ServerNode node) {

@@ -9,21 +9,17 @@ import io.synod.node.client.InProcessStreamCalls;
 import io.synod.node.client.RemoteLearners;
 import io.synod.node.client.ReplicaClient;
 import io.synod.node.reading.StreamChecks;
-import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.apache.catalina.connector.Connector;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServer;
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.Ordered;
 
 /** Has a replica take values itself, through a client in its own process. */
 @Configuration(proxyBeanMethods = false)
@@ -75,21 +71,6 @@ class ReplicaClientConfiguration {
                 return running;
             }
         };
-    }
-
-    /** A servlet at this path would take the reads too, which the learner's controller answers. This filter comes last of all. */
-    @Bean
-    FilterRegistrationBean<Filter> postedValues(SubmissionConfiguration.Posts posts) {
-        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>((request, response, chain) -> {
-            if (request instanceof HttpServletRequest http && http.getMethod().equals("POST")) {
-                posts.servlet().service(request, response);
-            } else {
-                chain.doFilter(request, response);
-            }
-        });
-        registration.addUrlPatterns(SubmissionConfiguration.PATH, SubmissionConfiguration.APPENDS_PATH);
-        registration.setOrder(Ordered.LOWEST_PRECEDENCE);
-        return registration;
     }
 
     /** The second port gets the address, limits and TLS of the first, which only the factory itself can give to a connector. */

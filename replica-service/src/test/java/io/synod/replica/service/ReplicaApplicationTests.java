@@ -9,7 +9,6 @@ import io.synod.node.ServerNode;
 import io.synod.node.report.NodeReport;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.StoreProbe;
-import io.synod.observability.PaxosEndpoint;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.EventLoop;
@@ -108,11 +107,11 @@ class ReplicaApplicationTests {
     void aReplicaIsOneNodeWithThreeRolesOnOneLoop() {
         ConfigurableApplicationContext replica = RUNNING.getFirst();
         assertThat(replica.getBeansOfType(EventLoop.class)).hasSize(1);
-        NodeReport.Descriptor shown = replica.getBean(PaxosEndpoint.class).paxos().report();
+        NodeReport.Descriptor shown = replica.getBean(NodeReport.class).describe();
         assertThat(shown.node().name()).isEqualTo("replica-0");
         assertThat(shown.peers()).extracting(NodeReport.PeerInfo::node).containsExactly("replica-1", "replica-2");
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(replica.getBean(PaxosEndpoint.class).paxos().report().roles())
+                .untilAsserted(() -> assertThat(replica.getBean(NodeReport.class).describe().roles())
                         .containsOnlyKeys("acceptor", "proposer", "learner"));
     }
 

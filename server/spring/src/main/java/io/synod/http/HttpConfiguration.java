@@ -9,8 +9,17 @@ import io.synod.cluster.ClusterAddresses;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
 import io.synod.config.HttpAccess;
-import io.synod.config.PaxosEnvironment;
+import io.synod.node.ServerNode;
+import io.synod.node.access.TokenRegistry;
+import io.synod.node.api.Api;
+import io.synod.node.http.Binding;
+import io.synod.node.http.CallServer;
+import io.synod.node.http.CallTable;
+import io.synod.node.http.Guard;
+import io.synod.node.http.Served;
 import io.synod.node.part.HttpTokens;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.report.NodeReport;
 import io.synod.udp.PeerAddress;
 import jakarta.servlet.DispatcherType;
 import java.net.URI;
@@ -21,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.IncludeExcludeEndpointFilter;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.health.contributor.Health;
@@ -31,21 +43,12 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.web.cors.CorsConfiguration;
-import org.springframework.web.cors.UrlBasedCorsConfigurationSource;
-import org.springframework.web.filter.CorsFilter;
-import tools.jackson.databind.json.JsonMapper;
 
-/**
- * What guards a service's HTTP, from outside in: the audit log, the guard against foreign pages, what allowed ones may do (CORS), where
- * tokens are in force Spring Security's chain, and the bound of bodies. And what answers errors, alike at every service.
- */
+/** Serves the table of HTTP calls in a service, and reports how the port is guarded. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@Import(TokenSecurityConfiguration.class)
 public class HttpConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(HttpConfiguration.class);
@@ -54,29 +57,13 @@ public class HttpConfiguration {
             "HTTP asks for no token: anyone who reaches this address can read, submit, trim and"
                     + " change log levels (paxos.security.allow-open-http=true)";
 
-    private static final int AUDIT_ORDER = Ordered.HIGHEST_PRECEDENCE + 100;
-    private static final int GUARD_ORDER = AUDIT_ORDER + 1;
-    private static final int CORS_ORDER = AUDIT_ORDER + 2;
-    static final int TOKENS_ORDER = AUDIT_ORDER + 3;
-    private static final int BODY_ORDER = AUDIT_ORDER + 4;
-
-    static HttpAccess access(Environment environment) {
-        return HttpAccess.of(environment, PaxosEnvironment.bind(environment));
-    }
+    private static final int FILTER_ORDER = Ordered.HIGHEST_PRECEDENCE + 100;
+    /** An operator can switch these calls off as endpoints of Spring Boot are switched off. */
+    private static final List<String> ENDPOINTS = List.of("paxos", "rejoin", "members", "trim", "backup", "continue");
 
     @Bean
     HttpAccess httpAccess(Environment environment, PropertyValues properties) {
         return HttpAccess.of(environment, properties);
-    }
-
-    @Bean
-    Refusals refusals(ObjectProvider<JsonMapper> mapper) {
-        return new Refusals(mapper::getObject);
-    }
-
-    @Bean
-    Tickets tickets() {
-        return new Tickets(System::nanoTime);
     }
 
     @Bean
@@ -99,15 +86,34 @@ public class HttpConfiguration {
     }
 
     @Bean
-    FilterRegistrationBean<AuditFilter> auditFilter() {
-        return registration(new AuditFilter(new AuditLog(System::nanoTime)), AUDIT_ORDER);
+    CallTable callTable() {
+        return Api.TABLE;
     }
 
+    /** @param own the handlers that this service gives to calls whose entries have none */
     @Bean
-    FilterRegistrationBean<HttpGuardFilter> httpGuardFilter(HttpAccess access, PropertyValues properties,
-            Refusals refusals) {
-        return registration(new HttpGuardFilter(!access.tokens(), properties.get(ALLOWED_ORIGINS),
-                hosts(properties), refusals), GUARD_ORDER);
+    CallServer callServer(CallTable table, ServerNode node, NodeReport report, ObjectProvider<Subscribers> subscribers,
+            ObjectProvider<Binding> own, HttpAccess access, Environment environment) {
+        PropertyValues properties = node.core().description().properties();
+        Guard guard = Guard.ofService(access.tokens() ? new TokenRegistry(properties, System::nanoTime) : null,
+                properties.get(ALLOWED_ORIGINS), hosts(properties));
+        Served served = new Served(node, report, guard.tickets(), subscribers.getIfAvailable());
+        var exposure = new IncludeExcludeEndpointFilter<>(ExposableWebEndpoint.class, environment,
+                "management.endpoints.web.exposure");
+        List<String> hidden = ENDPOINTS.stream().filter(id -> !exposure.match(EndpointId.of(id)))
+                .map(id -> "/actuator/" + id).toList();
+        return new CallServer(table, guard, table.bind(served, own.stream().toList()).stream()
+                .filter(binding -> hidden.stream().noneMatch(binding.call().path()::startsWith)).toList());
+    }
+
+    /** A request is judged once, when it comes, and not again when the container forwards it. */
+    @Bean
+    FilterRegistrationBean<CallFilter> callFilter(CallServer server, PropertyValues properties) {
+        FilterRegistrationBean<CallFilter> registration =
+                new FilterRegistrationBean<>(new CallFilter(server, properties.get(ALLOWED_ORIGINS)));
+        registration.setOrder(FILTER_ORDER);
+        registration.setDispatcherTypes(DispatcherType.REQUEST);
+        return registration;
     }
 
     /** Where the configuration says that nodes of the cluster are. */
@@ -120,34 +126,6 @@ public class HttpConfiguration {
             hosts.add(String.valueOf(URI.create(peer.strip()).getHost()));
         }
         return hosts;
-    }
-
-    @Bean
-    FilterRegistrationBean<CorsFilter> allowedOriginsFilter(PropertyValues properties, Refusals refusals) {
-        List<String> origins = properties.get(ALLOWED_ORIGINS);
-        CorsConfiguration allowed = new CorsConfiguration().applyPermitDefaultValues();
-        allowed.setAllowedOrigins(origins);
-        allowed.setAllowedMethods(List.of("GET", "HEAD", "POST"));
-        allowed.setExposedHeaders(List.of("WWW-Authenticate", "Retry-After"));
-        UrlBasedCorsConfigurationSource source = new UrlBasedCorsConfigurationSource();
-        source.registerCorsConfiguration("/api/**", allowed);
-        CorsFilter filter = new CorsFilter(source);
-        filter.setCorsProcessor(new ForeignOrigins(refusals));
-        FilterRegistrationBean<CorsFilter> registration = registration(filter, CORS_ORDER);
-        registration.setEnabled(!origins.isEmpty());
-        return registration;
-    }
-
-    @Bean
-    FilterRegistrationBean<BodyLimitFilter> bodyLimitFilter(Refusals refusals) {
-        return registration(new BodyLimitFilter(refusals), BODY_ORDER);
-    }
-
-    private static <T extends jakarta.servlet.Filter> FilterRegistrationBean<T> registration(T filter, int order) {
-        FilterRegistrationBean<T> registration = new FilterRegistrationBean<>(filter);
-        registration.setOrder(order);
-        registration.setDispatcherTypes(DispatcherType.REQUEST);
-        return registration;
     }
 
     @Bean

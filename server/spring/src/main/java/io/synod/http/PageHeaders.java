@@ -1,12 +1,13 @@
 package io.synod.http;
 
+import io.synod.node.http.CallServer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.servlet.HandlerInterceptor;
 
 /**
- * Tells browsers that our pages run only our own scripts, speak only to this service, and stand in no other page. What all answers
- * are given beside it {@code io.synod.http} adds.
+ * Tells browsers that our pages run only our own scripts, speak only to this service, and stand in no other page.
+ * {@link CallServer} adds the headers that every answer has.
  */
 public final class PageHeaders implements HandlerInterceptor {
 

@@ -1,11 +1,9 @@
 package io.synod.http;
 
-import io.synod.node.problem.ProblemException;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -17,7 +15,6 @@ import org.springframework.web.ErrorResponse;
 import org.springframework.web.HttpMediaTypeNotAcceptableException;
 import org.springframework.web.HttpMediaTypeNotSupportedException;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.context.request.WebRequest;
@@ -33,13 +30,6 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 public final class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private static final int SHOWN_CHARS_MAX = 120;
-
-    @ExceptionHandler
-    @Nullable
-    ResponseEntity<Object> onRefusal(ProblemException refusal, WebRequest request) {
-        return handleExceptionInternal(refusal, Problems.of(refusal), new HttpHeaders(),
-                HttpStatusCode.valueOf(refusal.status()), request);
-    }
 
     @Override
     protected @Nullable ResponseEntity<Object> handleExceptionInternal(Exception failure, @Nullable Object body,
@@ -75,10 +65,6 @@ public final class ProblemAdvice extends ResponseEntityExceptionHandler {
                             + supported(wrong.getSupportedMediaTypes());
             case NoResourceFoundException _, NoHandlerFoundException _ ->
                     "there is nothing at " + path(request) + "; /api.html at a learner lists every call";
-            case TypeMismatchException wrong ->
-                    wrong.getPropertyName() + " is '" + shortened(String.valueOf(wrong.getValue()))
-                            + "'; must be "
-                            + (wrong.getRequiredType() == boolean.class ? "true or false" : "a whole number");
             case HttpMessageNotReadableException wrong ->
                     "the body cannot be read as JSON: " + firstLine(wrong.getMostSpecificCause().getMessage());
             default -> null;

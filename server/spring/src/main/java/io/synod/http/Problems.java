@@ -1,15 +1,11 @@
 package io.synod.http;
 
-import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import java.net.URI;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 
-/** Problem details (RFC 9457) as all services write them. */
+/** Gives the errors of Spring and of the container the form of our problems (RFC 9457). */
 public final class Problems {
 
     private Problems() {}
@@ -45,36 +41,4 @@ public final class Problems {
         return String.valueOf(problem.getType()).startsWith(ProblemType.PREFIX);
     }
 
-    /** The problem that a node refused a call with. */
-    public static ProblemDetail of(ProblemException refusal) {
-        ProblemDetail problem =
-                of(HttpStatus.valueOf(refusal.status()), refusal.type(), String.valueOf(refusal.getMessage()));
-        refusal.properties().forEach(problem::setProperty);
-        return problem;
-    }
-
-    /** A call of an actuator endpoint to the node. */
-    @FunctionalInterface
-    public interface NodeCall {
-
-        /** Returns the body of the answer; null for none. */
-        @Nullable
-        Object call() throws InterruptedException;
-    }
-
-    /** Answers an operation of an actuator endpoint with what the node returns, or with the problem that the node throws. */
-    public static WebEndpointResponse<Object> answer(NodeCall call) {
-        ProblemException refusal;
-        try {
-            Object body = call.call();
-            return body == null ? new WebEndpointResponse<>(HttpStatus.NO_CONTENT.value())
-                    : new WebEndpointResponse<>(body);
-        } catch (ProblemException e) {
-            refusal = e;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            refusal = ProblemException.unavailable(ProblemType.UNAVAILABLE, "this service is stopping");
-        }
-        return new WebEndpointResponse<>(of(refusal), refusal.status(), MediaType.APPLICATION_PROBLEM_JSON);
-    }
 }

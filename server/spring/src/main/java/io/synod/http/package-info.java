@@ -1,7 +1,4 @@
-/**
- * What guards HTTP at every service: tokens and their roles, tickets for WebSockets, the origins of pages, headers, and the audit
- * log. Where no tokens are in force nothing of Spring Security is loaded. And how every service answers errors: as problems (RFC 9457).
- */
+/** Carries the table's HTTP calls in a servlet container, and answers Spring's own errors as problems (RFC 9457). */
 @NullMarked
 package io.synod.http;
 

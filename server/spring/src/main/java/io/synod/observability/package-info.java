@@ -1,4 +1,4 @@
-/** What a node shows of itself: metrics, health, and the {@code paxos} endpoint. */
+/** What a node shows of itself: metrics and health. */
 @NullMarked
 package io.synod.observability;
 

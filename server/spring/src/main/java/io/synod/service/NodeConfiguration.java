@@ -6,6 +6,8 @@ import io.synod.config.PaxosEnvironment;
 import io.synod.config.Restart;
 import io.synod.http.HttpConfiguration;
 import io.synod.node.ServerNode;
+import io.synod.node.api.OperatorApi;
+import io.synod.node.http.Binding;
 import io.synod.node.newlog.NewLogs;
 import io.synod.node.part.NodeDescription;
 import io.synod.runtime.EventLoop;
@@ -108,17 +110,17 @@ public class NodeConfiguration {
     }
 
     @Bean
-    NewLogs newLogs(ServerNode node) {
-        return new NewLogs(node.core());
+    NewLogHandlers newLogHandlers(ServerNode node, ObjectProvider<Restart> restart) {
+        return new NewLogHandlers(new NewLogs(node.core()), restart.getIfAvailable());
     }
 
     @Bean
-    ContinueEndpoint continueEndpoint(NewLogs logs, ObjectProvider<Restart> restart) {
-        return new ContinueEndpoint(logs, restart.getIfAvailable());
+    Binding continueCall(NewLogHandlers handlers) {
+        return new Binding(OperatorApi.CONTINUE, handlers::step);
     }
 
     @Bean
-    RestoreController restoreController(NewLogs logs) {
-        return new RestoreController(logs);
+    Binding restoreCall(NewLogHandlers handlers) {
+        return new Binding(OperatorApi.RESTORE, handlers::put);
     }
 }

@@ -11,7 +11,6 @@ import io.synod.node.status.DatagramAccess;
 import io.synod.node.status.StoreProbe;
 import io.synod.observability.NodeHealth;
 import io.synod.observability.NodeMetrics;
-import io.synod.observability.PaxosEndpoint;
 import io.synod.runtime.EventLoop;
 import io.synod.udp.PeerAddress;
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Metrics, health and the {@code paxos} endpoint of a node. */
+/** Metrics, health and the report of a node. */
 @Configuration(proxyBeanMethods = false)
 class NodeObservabilityConfiguration {
 
@@ -85,8 +84,7 @@ class NodeObservabilityConfiguration {
     }
 
     @Bean
-    PaxosEndpoint paxosEndpoint(ServerNode node, ClientServices clientServices) {
-        return new PaxosEndpoint(new NodeReport(node,
-                () -> clientServices.get().stream().map(PeerAddress::toString).toList()));
+    NodeReport nodeReport(ServerNode node, ClientServices clientServices) {
+        return new NodeReport(node, () -> clientServices.get().stream().map(PeerAddress::toString).toList());
     }
 }

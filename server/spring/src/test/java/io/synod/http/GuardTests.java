@@ -3,16 +3,27 @@ package io.synod.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cluster.HttpRole;
+import io.synod.cluster.HttpToken;
+import io.synod.cluster.PropertyValues;
 import io.synod.node.Logged;
 import io.synod.node.access.AuditTrail;
 import io.synod.node.access.Caller;
 import io.synod.node.access.FailedTries;
-import io.synod.node.access.HttpRights;
+import io.synod.node.access.Tickets;
+import io.synod.node.access.TokenRegistry;
+import io.synod.node.api.Api;
+import io.synod.node.http.Binding;
+import io.synod.node.http.CallServer;
+import io.synod.node.http.Guard;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,12 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The parts of the guard, without a server. */
 class GuardTests {
-
-    private static final Refusals REFUSALS = new Refusals(JsonMapper::new);
 
     private final AtomicLong nanos = new AtomicLong();
 
@@ -42,8 +50,16 @@ class GuardTests {
             "GET,/anything/new,READER", "POST,/api/values,SUBMITTER", "POST,/api/tickets,READER",
             "PUT,/api/checkpoints/7,OPERATOR", "POST,/actuator/trim,OPERATOR", "POST,/actuator/loggers/x,OPERATOR",
             "POST,/actuator/health,OPERATOR", "DELETE,/api/values,OPERATOR", "POST,/anything/new,OPERATOR"})
-    void aCallTakesItsRoleAndOneThatNobodyThoughtOfTakesTheMost(String method, String path, @Nullable HttpRole role) {
-        assertThat(HttpRights.needed(method, path, () -> null)).isEqualTo(role);
+    void aCallTakesItsRoleAndOneThatNobodyThoughtOfTakesTheMost(String method, String path, @Nullable HttpRole role)
+            throws Exception {
+        MockHttpServletRequest request = new MockHttpServletRequest(method, path);
+        request.setServletPath(path);
+        MockHttpServletResponse response = guarded(false, request);
+
+        assertThat(response.getStatus()).isEqualTo(role == null ? 200 : 401);
+        if (role != null) {
+            assertThat(response.getContentAsString()).contains("takes a token of the role " + role.label());
+        }
     }
 
     @Test
@@ -114,14 +130,19 @@ class GuardTests {
     private static MockHttpServletResponse guarded(boolean checkHost, MockHttpServletRequest request)
             throws Exception {
         MockHttpServletResponse response = new MockHttpServletResponse();
-        new HttpGuardFilter(checkHost, List.of("https://console.example"), List.of("learner-0.synod.internal"),
-                REFUSALS)
-                .doFilter(request, response, new MockFilterChain());
+        String token = new HttpToken("app", HttpRole.READER, HttpToken.hashOf("r".repeat(43))).entry();
+        TokenRegistry tokens = checkHost ? null
+                : new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens", token)), System::nanoTime);
+        List<String> origins = List.of("https://console.example");
+        Guard guard = Guard.ofService(tokens, origins, List.of("learner-0.synod.internal"));
+        new CallFilter(new CallServer(Api.TABLE, guard, List.of()), origins).doFilter(request, response,
+                new MockFilterChain());
         return response;
     }
 
     private static MockHttpServletRequest request(String method, String host, @Nullable String origin) {
-        MockHttpServletRequest request = new MockHttpServletRequest(method, "/actuator/trim");
+        MockHttpServletRequest request = new MockHttpServletRequest(method, "/actuator/info");
+        request.setServletPath("/actuator/info");
         request.setServerName(host);
         request.setServerPort(8800);
         if (origin != null) {
@@ -174,23 +195,34 @@ class GuardTests {
     }
 
     @Test
-    void theAuditLogSaysWhoDidWhatInOneLineWithoutAnySecret() {
+    void theAuditLogSaysWhoDidWhatInOneLineWithoutAnySecret() throws IOException {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/actuator/trim\r\nx=\"1\"");
+        request.setServletPath("/actuator/trim");
         request.setQueryString("ticket=secret");
-        request.addHeader("Authorization", "Bearer secret");
-        Callers.note(new Caller("ops", HttpRole.OPERATOR), request);
-        request.setAttribute("synod.audit.what", "instance=100");
+        request.addHeader("Authorization", "Bearer " + "secret".repeat(8));
+        String token = new HttpToken("ops", HttpRole.OPERATOR, HttpToken.hashOf("secret".repeat(8))).entry();
+        Guard guard = Guard.ofService(
+                new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens", token)), nanos::get), List.of(),
+                List.of());
+        Binding trim = new Binding(Objects.requireNonNull(Api.TABLE.find("POST", "/actuator/trim")), allowed -> {
+            allowed.audit("instance=100");
+            allowed.empty(200);
+        });
+
         try (Logged logged = new Logged(AuditTrail.NAME)) {
-            new AuditLog(nanos::get).call(request, 200, 12);
-            assertThat(logged.lines()).containsExactly("event=call who=ops role=operator from=127.0.0.1 method=POST"
-                    + " path=/actuator/trim??x=?1? what=\"instance=100\" status=200 millis=12");
+            new CallFilter(new CallServer(Api.TABLE, guard, List.of(trim)), List.of()).doFilter(request,
+                    new MockHttpServletResponse(), new MockFilterChain());
+
+            assertThat(logged.lines()).singleElement().asString().matches(Pattern.quote("event=call who=ops"
+                    + " role=operator from=127.0.0.1 method=POST path=/actuator/trim??x=?1? what=\"instance=100\""
+                    + " status=200 millis=") + "[0-9]+");
         }
     }
 
     @Test
     void l2RefusedCallsAreWrittenAFewASecondAndTheNextLineSaysHowManyWereNot() {
-        AuditLog log = new AuditLog(nanos::get);
-        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/api/values");
+        AuditTrail log = new AuditTrail(nanos::get);
+        AuditTrail.Request request = new AuditTrail.Request(null, "127.0.0.1", "POST", "/api/values");
         try (Logged logged = new Logged(AuditTrail.NAME)) {
             for (int i = 0; i < AuditTrail.REFUSED_MAX + 7; i++) {
                 log.refused(request, 401);

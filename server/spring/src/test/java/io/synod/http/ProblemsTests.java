@@ -24,8 +24,7 @@ class ProblemsTests {
         assertThat(ofStatus.getType()).isEqualTo(named.getType());
         assertThat(ofStatus.getTitle()).isEqualTo(named.getTitle()).isEqualTo("Bad Request");
         assertThat(ofStatus.getDetail()).isEqualTo("from is 'x'");
-        assertThat(Problems.of(ProblemException.gone("it went")).getTitle())
-                .isEqualTo(ProblemType.GONE.title());
+        assertThat(ProblemException.gone("it went").members()).containsEntry("title", ProblemType.GONE.title());
     }
 
     @Test

@@ -9,6 +9,9 @@ import io.synod.node.Logged;
 import io.synod.node.access.Caller;
 import io.synod.node.access.FailedTries;
 import io.synod.node.access.TokenRegistry;
+import io.synod.node.api.Api;
+import io.synod.node.http.CallServer;
+import io.synod.node.http.Guard;
 import jakarta.servlet.FilterChain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,39 +19,30 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.web.FilterChainProxy;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The chain where tokens are in force, without a server. */
+/** The guard where tokens are in force, without a server. */
 class TokenSecurityTests {
 
     private static final String READER = "r".repeat(43);
     private static final String SUBMITTER = "s".repeat(43);
     private static final String OPERATOR = "o".repeat(43);
 
-    private final Tickets tickets = new Tickets(System::nanoTime);
-    private final FilterChainProxy chain = chain(new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens",
+    private final Guard guard = Guard.ofService(new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens",
             String.join(",", entry("app", HttpRole.READER, READER), entry("feed", HttpRole.SUBMITTER, SUBMITTER),
                     entry("ops", HttpRole.OPERATOR, OPERATOR)))),
-            System::nanoTime));
-
-    private FilterChainProxy chain(TokenRegistry registry) {
-        TokenSecurityConfiguration configuration = new TokenSecurityConfiguration();
-        Refusals refusals = new Refusals(JsonMapper::new);
-        return Objects.requireNonNull(configuration
-                .tokenFilters(configuration.tokenFilterChain(registry, tickets, refusals), refusals).getFilter());
-    }
+            System::nanoTime), List.of(), List.of());
+    private final CallFilter chain = new CallFilter(new CallServer(Api.TABLE, guard, List.of()), List.of());
 
     private static String entry(String name, HttpRole role, String token) {
         return name + ":" + role.label() + ":" + HexFormat.of().formatHex(HttpToken.hashOf(token));
@@ -117,13 +111,12 @@ class TokenSecurityTests {
     }
 
     @Test
-    void whoCallsIsThePrincipalOfTheRequestAndIsForgottenAfterIt() throws Exception {
+    void whoCallsIsThePrincipalOfTheRequest() throws Exception {
         AtomicReference<String> name = new AtomicReference<>();
         FilterChain seen = (request, _) -> name
                 .set(String.valueOf(((jakarta.servlet.http.HttpServletRequest) request).getUserPrincipal().getName()));
         chain.doFilter(request("GET", "/api/values", READER), new MockHttpServletResponse(), seen);
         assertThat(name).hasValue("app");
-        assertThat(SecurityContextHolder.getContext().getAuthentication()).isNull();
     }
 
     @Test
@@ -151,12 +144,12 @@ class TokenSecurityTests {
 
     @Test
     void aTicketOpensOneWebSocketAndNothingElse() throws Exception {
-        String ticket = tickets.give(new Caller("app", HttpRole.READER));
+        String ticket = guard.tickets().give(new Caller("app", HttpRole.READER));
         MockHttpServletRequest read = request("GET", "/api/values", null);
-        read.setParameter("ticket", ticket);
+        read.setQueryString("ticket=" + ticket);
         assertThat(call(read).getStatus()).isEqualTo(401);
         MockHttpServletRequest open = request("GET", "/ws/values", null);
-        open.setParameter("ticket", ticket);
+        open.setQueryString("ticket=" + ticket);
         assertThat(call(open).getStatus()).as("no WebSocket is opened").isEqualTo(401);
         open.addHeader("Upgrade", "websocket");
         assertThat(call(open).getStatus()).isEqualTo(200);
@@ -165,9 +158,11 @@ class TokenSecurityTests {
         assertThat(again.getContentAsString()).contains("urn:synod:problem:wrong-ticket");
     }
 
-    @Test
-    void aPathThatIsWrittenInAnotherWayIsNotLookedAt() throws Exception {
-        MockHttpServletRequest request = request("GET", "/actuator/health/..;/paxos", null);
+    @ParameterizedTest
+    @ValueSource(strings = {"/actuator/health/..;/paxos", "/actuator/health/../paxos", "/console/%2E%2e/api/values",
+            "//actuator/health", "/actuator/health%2f", "/console/.", "/console/%252e"})
+    void aPathThatIsWrittenInAnotherWayIsNotLookedAt(String path) throws Exception {
+        MockHttpServletRequest request = request("GET", path, null);
         MockHttpServletResponse response = call(request);
         assertThat(response.getStatus()).isEqualTo(400);
         assertThat(response.getContentType()).isEqualTo("application/problem+json");

@@ -18,7 +18,6 @@ import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
 import io.synod.observability.NodeHealth;
 import io.synod.observability.NodeMetrics;
-import io.synod.observability.PaxosEndpoint;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
@@ -114,7 +113,7 @@ class NodeConfigurationTests {
     void theEndpointShowsViewsTakenOnTheLoopsThread() {
         runner.run(context -> {
             int _ = context.getBean(EventLoop.class).call((_, _) -> 1, TimeUnit.SECONDS.toNanos(10));
-            NodeReport.Descriptor shown = context.getBean(PaxosEndpoint.class).paxos().report();
+            NodeReport.Descriptor shown = context.getBean(NodeReport.class).describe();
             assertThat(shown.node().name()).isEqualTo("acceptor-0");
             assertThat(shown.loop().state()).isEqualTo("running");
             assertThat(shown.roles().get("acceptor")).isInstanceOf(AcceptorView.class);
@@ -223,7 +222,7 @@ class NodeConfigurationTests {
             assertThat(health(transport).getDetails()).containsEntry("datagrams", "sealed with cluster key 2");
             Files.writeString(file, KeyRing.of(two).text());
             await(() -> !health(transport).getDetails().containsKey("keys.problem"));
-            assertThat(context.getBean(PaxosEndpoint.class).paxos().report().transport().keys().accepted())
+            assertThat(context.getBean(NodeReport.class).describe().transport().keys().accepted())
                     .containsExactly(2);
         });
         assertThat(logged.text()).contains("sealed with cluster key 2 from now on")

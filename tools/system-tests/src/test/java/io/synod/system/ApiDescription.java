@@ -82,7 +82,8 @@ final class ApiDescription {
             if (schema.has("$ref")) {
                 schema.put("$ref", schema.path("$ref").asString().replace("#/components/schemas/", "#/$defs/"));
             }
-            if (schema.has("properties")) {
+            // A schema without a type only narrows another, as the types of a problem do.
+            if (schema.has("properties") && schema.has("type")) {
                 schema.put("additionalProperties", false);
             }
         }

@@ -46,11 +46,12 @@ class ErrorsIT {
     private static final String CLIENT = "client-0";
     private static final String LARGE = "x".repeat(1_000_000);
     /**
-     * What needs a disk that is full to the byte, or damaged: CheckpointControllerTests and ValuesControllerTests provoke it. OpenApiIT has the
-     * cluster without streams, and the 404 that is no problem.
+     * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, and
+     * ReplicaApplicationTests a probe that is down. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
-            "POST /api/values 409", "GET /actuator/backup/{path} 404");
+            "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
+            "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412");
     /** The one needs more streams than learners remember, and the other as many WebSockets as a service takes. */
     private static final Set<String> TOO_COSTLY = Set.of("POST /api/appends 410", "GET /ws/submit 503");
     private static final String APPEND = "{\"values\":[{\"value\":\"x\",\"streams\":[\"s\"]}]}";

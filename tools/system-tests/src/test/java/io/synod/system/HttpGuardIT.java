@@ -2,6 +2,8 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.node.api.Api;
+import io.synod.node.http.Call;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -75,9 +77,17 @@ class HttpGuardIT {
         return call(service, method, path, role).status();
     }
 
-    /** Every call of a service, such as {@code PUT /api/checkpoints/1}, as its dispatcher tells. */
+    /** Every call of a service, such as {@code PUT /api/checkpoints/1}, as the table and Spring's dispatcher tell. */
     private static Set<String> calls(String service) {
         Set<String> calls = new TreeSet<>();
+        String role = service.replaceFirst("-.*", "");
+        for (Call call : Api.TABLE.calls()) {
+            boolean isServed = call.roles().isEmpty() || role.equals("replica")
+                    || call.roles().stream().anyMatch(serving -> serving.name().equalsIgnoreCase(role));
+            if (isServed && call.right() != null) {
+                calls.add(call.toString().replaceAll("\\{[^}]*}", "1"));
+            }
+        }
         JsonNode contexts = call(service, "GET", "/actuator/mappings", "reader").json().path("contexts");
         for (JsonNode mapping : contexts.findValues("requestMappingConditions")) {
             for (JsonNode pattern : mapping.path("patterns")) {

@@ -2,13 +2,23 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.Append;
+import io.synod.Codec;
+import io.synod.Log;
+import io.synod.embedded.EmbeddedSynod;
+import io.synod.protocol.NodeType;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +38,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Holds the answers of one replica, which has every role, against {@code openapi.json}. Each call that the replica has must be described, and
- * each success and each parameter that is described must be seen here. {@link ErrorsIT} does the same for every error.
+ * Holds the answers of a replica-service and of an embedded member against {@code openapi.json}. Each success and each
+ * parameter that is described must be seen at both, unless the description says that a member lacks the call.
+ * {@link ErrorsIT} provokes every error.
  */
 @Tag(Tags.API)
 @Tag(Tags.MAIN_PATH)
@@ -38,34 +49,21 @@ class OpenApiIT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String REPLICA = "replica-0";
+    private static final String LATE = "Fri, 01 Jan 2100 00:00:00 GMT";
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)=([^}]*)}");
 
     private static final Map<String, String> NOT_SEEN_HERE = Map.of(
             "POST /actuator/rejoin 200",
             "needs an acceptor that has lost its store, as in RejoinIT; GET has the same schema");
 
-    /** The paths that are left out of the description, by their beginning. */
-    private static final Map<String, String> NOT_DESCRIBED = Map.of(
-            "/peer/", "between learners and the library, which change together",
-            "/actuator/continue",
-            "the steps of synod recover and restore, which are safe only in their order at all nodes",
-            "/actuator/restore", "the same",
-            "/error", "where the container sends its failures",
-            "/actuator/health/", "Spring Boot's own",
-            "/actuator/info", "Spring Boot's own",
-            "/actuator/integrationgraph", "Spring Boot's own",
-            "/actuator/loggers", "Spring Boot's own",
-            "/actuator/metrics", "Spring Boot's own",
-            "/actuator/mappings", "exposed for this test alone");
-
-    /** The dispatcher's list lacks what a servlet or a WebSocket handler takes. */
-    private static final Set<String> BESIDE_THE_DISPATCHER =
-            Set.of("POST /api/values", "POST /api/appends", "GET /ws/values", "GET /ws/submit");
+    /** These are Spring Boot's list of links, the list that only this test exposes, and the container's error page. */
+    private static final Set<String> NOT_DESCRIBED = Set.of("/actuator", "/actuator/mappings", "/error");
 
     private final ApiDescription api = new ApiDescription();
     private final HttpClient http = HttpClient.newHttpClient();
     private final Set<String> seen = new TreeSet<>();
     private String address = "";
+    private boolean isMember;
 
     @Test
     void aReplicaAnswersEveryCallAsItIsDescribed(@TempDir Path directory) throws IOException {
@@ -73,16 +71,62 @@ class OpenApiIT {
                 "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", exposed() + ", mappings");
         try (http; ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--replicas", "1")) {
             address = "127.0.0.1:" + cluster.httpPort(REPLICA);
-            assertThat(served(cluster)).containsExactlyInAnyOrderElementsOf(api.calls().keySet().stream()
-                    .map(call -> call.replace("{path}", "**")).toList());
+            assertThat(api.calls().keySet()).containsAll(servedBySpring(cluster));
             upgrade();
             appends();
             reads();
-            webSockets();
+            subscription();
+            submissions();
             checkpoints();
             operations();
+            ofServices();
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
+        requireAllSeen();
+    }
+
+    @Test
+    void anEmbeddedMemberAnswersEveryCallAsItIsDescribed(@TempDir Path directory) throws IOException {
+        isMember = true;
+        int port = freeMemberPort();
+        address = "127.0.0.1:" + (port + NodeType.HTTP_ABOVE_UDP);
+        try (http;
+                var member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
+                        .property("paxos.cluster.forming-level", "2").start()) {
+            Await.until("the member leads", SOON,
+                    () -> call(200, "GET /actuator/members", "").path("leads").asBoolean()
+                            && call(200, "GET /api/values", "").path("lastInstance").asLong() > 0);
+            raiseLevel();
+            Log<byte[]> log = member.log(Codec.BYTES);
+            byte[] text = "text".getBytes(StandardCharsets.UTF_8);
+            Await.until("the learner has streams", SOON,
+                    () -> log.append(Append.of(text).to("other")).handle((_, failure) -> failure == null).join());
+            log.append(Append.of(text).to("seat-7", "show")).join();
+            log.append(Append.of(text).to("seat-7").header("type", "Cancelled").and(new byte[] {-1}).to("seat-7"))
+                    .join();
+            call(200, "GET /api/consumers", "");
+            reads();
+            subscription();
+            checkpoints();
+            operations();
+        }
+        requireAllSeen();
+    }
+
+    /** Returns a free UDP port whose HTTP port is free too. */
+    private static int freeMemberPort() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        while (true) {
+            try (ServerSocket tcp = new ServerSocket(0, 1, loopback);
+                    DatagramSocket udp = new DatagramSocket(tcp.getLocalPort() - NodeType.HTTP_ABOVE_UDP, loopback)) {
+                return udp.getLocalPort();
+            } catch (BindException _) {
+                // The next round tries another pair.
+            }
+        }
+    }
+
+    private void requireAllSeen() {
         assertThat(seen).doesNotContainAnyElementsOf(NOT_SEEN_HERE.keySet());
         seen.addAll(NOT_SEEN_HERE.keySet());
         assertThat(seen).containsAll(successesAndParameters());
@@ -95,13 +139,14 @@ class OpenApiIT {
                 .group(1);
     }
 
-    private static Set<String> served(ProcessCluster cluster) {
-        Set<String> calls = new TreeSet<>(BESIDE_THE_DISPATCHER);
+    /** Returns the calls that bypass the table's handlers. They must be described all the same. */
+    private static Set<String> servedBySpring(ProcessCluster cluster) {
+        Set<String> calls = new TreeSet<>();
         for (JsonNode mapping : cluster.get(REPLICA, "/actuator/mappings").json()
                 .findValues("requestMappingConditions")) {
             for (JsonNode pattern : mapping.path("patterns")) {
-                String path = pattern.asString();
-                if (!path.equals("/actuator") && NOT_DESCRIBED.keySet().stream().noneMatch(path::startsWith)) {
+                String path = pattern.asString().replace("**", "{group}").replace("requiredMetricName", "name");
+                if (!NOT_DESCRIBED.contains(path)) {
                     mapping.path("methods").forEach(method -> calls.add(method.asString() + " " + path));
                 }
             }
@@ -112,6 +157,9 @@ class OpenApiIT {
     private Set<String> successesAndParameters() {
         Set<String> all = new TreeSet<>();
         api.calls().forEach((call, says) -> {
+            if (isMember && says.has("x-not-embedded")) {
+                return;
+            }
             says.path("responses").propertyNames().stream().filter(status -> Integer.parseInt(status) < 400)
                     .forEach(status -> all.add(call + " " + status));
             says.path("parameters").forEach(parameter -> all.add(call + " " + parameter.path("name").asString()));
@@ -122,13 +170,17 @@ class OpenApiIT {
     private void upgrade() {
         call(409, "POST /api/values?stream=s", "refused below level 3");
         call(409, "POST /api/appends", "{\"values\":[{\"value\":\"refused too\"}]}");
+        raiseLevel();
+        Await.until("the learner has streams", SOON, () -> send("POST /api/values?stream=s", "x").statusCode() == 201);
+    }
+
+    private void raiseLevel() {
         call(400, "POST /actuator/members", "{\"remove\":\"x\"}");
         int number = call(200, "POST /actuator/members", "{\"level\":3}").path("number").asInt();
         Await.until("the upgrade is complete", SOON, () -> {
             JsonNode members = call(200, "GET /actuator/members", "");
             return members.path("number").asInt() == number && members.path("waitsFor").isNull();
         });
-        Await.until("the learner has streams", SOON, () -> send("POST /api/values?stream=s", "x").statusCode() == 201);
     }
 
     private void appends() {
@@ -162,18 +214,21 @@ class OpenApiIT {
         call(409, "GET /api/values?log=00000000000000ff", "");
     }
 
-    private void webSockets() {
+    private void subscription() {
         JsonNode page = call(200, "GET /api/values?stream=seat-7", "");
         Frames values = open("GET /ws/values?from=1&stream=seat-7&progress=true&log=" + page.path("logId").asString()
                 + "&client=" + page.at("/values/0/session").asString() + "&ticket=" + ticket());
         values.await("\"encoding\"");
+        values.await("\"next\"");
+        values.end();
+    }
+
+    private void submissions() {
         Frames outcomes = open("GET /ws/submit?keys=feed&ticket=" + ticket());
         outcomes.send("{\"number\":1,\"values\":[\"a\",\"b\"],\"streams\":[\"feed\"],\"headers\":{\"type\":\"Fed\"}}");
         outcomes.await("\"instance\"");
         outcomes.send("{\"number\":3,\"append\":{\"if\":[{\"stream\":\"feed\",\"unchangedSince\":\"1:0\"}]}}");
         outcomes.await("\"conflicts\"");
-        values.await("\"next\"");
-        values.end();
         outcomes.end();
     }
 
@@ -186,12 +241,16 @@ class OpenApiIT {
         String store = "PUT /api/checkpoints/{instance=2}?name=orders";
         String log = call(201, store, "state").path("logId").asString();
         call(200, store, "state", "Synod-Log", log);
+        call(200, store, "state", "If-Match", "*", "If-Unmodified-Since", LATE);
+        call(412, store, "state", "If-None-Match", "*");
         call(409, store, "state", "Synod-Log", "0000000000000abc");
         assertThat(call(200, "GET /api/checkpoints?name=orders", "")).hasSize(1);
         assertThat(call(200, "GET /api/checkpoints?all=true", "")).hasSize(1);
         for (String fetch : List.of("GET /api/checkpoints/latest?name=orders",
                 "GET /api/checkpoints/{instance=2}?name=orders")) {
             call(304, fetch, "", "If-None-Match", send(fetch, "").headers().firstValue("ETag").orElseThrow());
+            call(304, fetch, "", "If-Modified-Since", LATE);
+            call(412, fetch, "", "If-Unmodified-Since", "Thu, 01 Jan 1970 00:00:00 GMT");
         }
     }
 
@@ -201,14 +260,25 @@ class OpenApiIT {
                 .isEqualTo(backup.path("log").asString() + ":" + backup.path("instance").asLong());
         String file = "GET /actuator/backup/{path=" + backup.at("/files/0/path").asString() + "}?copy=c";
         call(200, file, "", "Accept", "*/*");
+        call(206, file, "", "Range", "bytes=1-");
         call(204, "POST /actuator/backup", "{\"copy\":\"c\",\"drop\":true}");
         call(404, file, "", "Accept", "*/*");
         call(200, "GET /actuator/rejoin", "");
         call(409, "POST /actuator/rejoin", "");
         call(200, "POST /actuator/trim", "{\"instance\":1}");
-        call(200, "GET /api/cluster", "");
         call(200, "GET /actuator/paxos", "");
         call(200, "GET /actuator/health", "");
+        call(200, "GET /actuator/health/{group=member}", "");
+    }
+
+    private void ofServices() {
+        call(200, "GET /api/cluster", "");
+        for (String endpoint : List.of("info", "integrationgraph", "metrics", "loggers", "loggers/{name=io.synod}",
+                "metrics/{name=paxos.loop.rounds}?tag=role:replica")) {
+            call(200, "GET /actuator/" + endpoint, "");
+        }
+        call(204, "POST /actuator/integrationgraph", "");
+        call(204, "POST /actuator/loggers/{name=some.logger}", "{\"configuredLevel\":\"DEBUG\"}");
         call(200, "GET /actuator/prometheus", "", "Accept", "text/plain");
     }
 

@@ -3,27 +3,22 @@ package io.synod.learner.service.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.learner.service.LearnerApplication;
-import io.synod.node.problem.ProblemType;
+import io.synod.node.http.CallServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,8 +37,7 @@ class ConsoleTests {
     private int port;
 
     @Autowired
-    @Qualifier("requestMappingHandlerMapping")
-    private RequestMappingHandlerMapping mappings;
+    private CallServer server;
 
     private HttpResponse<String> get(String path) throws Exception {
         return HttpClient.newHttpClient().send(
@@ -111,8 +105,7 @@ class ConsoleTests {
             }
         });
         TreeSet<String> handled = new TreeSet<>();
-        mappings.getHandlerMethods().forEach((info, method) -> info.getPatternValues().forEach(path -> info
-                .getMethodsCondition().getMethods().forEach(verb -> handled.add(verb + " " + path))));
+        server.calls().forEach(call -> handled.add(call.toString()));
         handled.removeIf(call -> !call.contains(" /api/"));
         assertThat(described).isEqualTo(handled);
     }
@@ -122,24 +115,5 @@ class ConsoleTests {
     void bodiesOfBytesHaveNoSchema() throws Exception {
         assertThat(get("/openapi.json").body()).contains("\"openapi\": \"3.1", "\"application/octet-stream\": {}")
                 .doesNotContain("\"binary\"");
-    }
-
-    @Test
-    void everyProblemThatTheDescriptionGivesAsAnExampleIsOfItsStatusAndHasTheTitleOfItsType() throws Exception {
-        JsonNode api = new JsonMapper().readTree(get("/openapi.json").body());
-        Map<String, String> titles = Arrays.stream(ProblemType.values())
-                .collect(Collectors.toMap(type -> type.uri().toString(), ProblemType::title));
-        int[] problems = {0};
-        api.path("paths").forEachEntry((path, calls) -> calls.forEachEntry((method, call) -> call.path("responses")
-                .forEachEntry((status, answer) -> {
-                    JsonNode example = answer.path("content").path("application/problem+json").path("example");
-                    if (!example.isMissingNode()) {
-                        problems[0]++;
-                        assertThat(example.path("status").asString()).as(path).isEqualTo(status);
-                        assertThat(example.path("title").asString()).as(path)
-                                .isEqualTo(titles.get(example.path("type").asString()));
-                    }
-                })));
-        assertThat(problems[0]).isGreaterThan(12);
     }
 }

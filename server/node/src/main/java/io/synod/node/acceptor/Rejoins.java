@@ -6,6 +6,7 @@ import io.synod.acceptor.RejoinRemedy;
 import io.synod.acceptor.RejoinView;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.LoopUnavailableException;
@@ -23,14 +24,18 @@ public final class Rejoins {
      *
      * @param acceptor the acceptor's id
      * @param status whether the acceptor votes; {@code REJOINING} until the change of members is complete
-     * @param reason the condition that the acceptor waits for, or why it stays out, in words
-     * @param storageId names this incarnation of the acceptor's store
-     * @param waitsFor always empty, since the acceptor asks no other acceptor; it is kept for programs that read it
-     * @param missing the first instance that the acceptor has not trimmed, while the change is incomplete; otherwise 0
-     * @param last the last instance that the previous members decided, while the change is incomplete; otherwise 0
      */
-    public record Standing(int acceptor, AcceptorBeacon.Status status, String reason, String storageId,
-            List<Integer> waitsFor, long missing, long last) {}
+    @JsonDoc(name = "Rejoin")
+    public record Standing(
+            int acceptor,
+            AcceptorBeacon.Status status,
+            @JsonDoc("What the acceptor waits for, or why it stays out") String reason,
+            @JsonDoc("Names this incarnation of the acceptor's store") String storageId,
+            @JsonDoc("Always empty") List<Integer> waitsFor,
+            @JsonDoc("The first instance that the acceptor has not trimmed, while the change of members is"
+                    + " incomplete; otherwise 0") long missing,
+            @JsonDoc("The last instance that the previous members decided, while the change is incomplete;"
+                    + " otherwise 0") long last) {}
 
     private record Answer(@Nullable String obstacle, Standing standing, RejoinRemedy remedy) {}
 

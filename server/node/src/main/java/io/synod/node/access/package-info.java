@@ -1,4 +1,4 @@
-/** Who may make which call over HTTP, and the audit log, whichever server carries the calls. */
+/** Tokens, tickets and the audit log, which the guard of HTTP calls uses. */
 @NullMarked
 package io.synod.node.access;
 

@@ -10,6 +10,7 @@ import io.synod.learner.storage.LearnerStore;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,10 +46,13 @@ public final class Backups {
      * A file of the copy.
      *
      * @param path the file's path below the learner's data directory
-     * @param sha256 the SHA-256 of the file, in hexadecimal digits; null for a caller that names no copy
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record BackupFile(String path, long bytes, @Nullable String sha256) {}
+    public record BackupFile(
+            String path,
+            long bytes,
+            @JsonDoc(value = "Only in a copy that has a name",
+                    keywords = "'pattern':'^[0-9a-f]{64}$'") @Nullable String sha256) {}
 
     /**
      * Describes a copy.
@@ -56,12 +60,15 @@ public final class Backups {
      * @param cluster the cluster's name
      * @param learner the learner's id
      * @param log the log
-     * @param first the first instance in the copy; 0 if the copy was not read
-     * @param instance the last instance that is certainly in the copy
-     * @param continues the value of {@code paxos.cluster.continues} for a log that begins from this copy: the log and
-     *     instance, followed by those of former logs
      */
-    public record Backup(String cluster, int learner, String log, long first, long instance, String continues,
+    @JsonDoc(name = "Backup")
+    public record Backup(
+            String cluster,
+            int learner,
+            String log,
+            @JsonDoc("The first instance in the copy; 0 if the copy was not read") long first,
+            @JsonDoc("The last instance that is certainly in the copy") long instance,
+            @JsonDoc("The value of paxos.cluster.continues for a log that begins from this copy") String continues,
             List<BackupFile> files) {}
 
     /** A copy on the disk, and the last instance that was durable before it was taken. */

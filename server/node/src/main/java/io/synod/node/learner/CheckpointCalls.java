@@ -12,6 +12,7 @@ import io.synod.learner.storage.LearnerStore;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.LogId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,14 +40,16 @@ public final class CheckpointCalls {
     /**
      * A checkpoint as it is told.
      *
-     * @param name tells apart those of several applications; null for one without
-     * @param instance the last instance that it includes
      * @param logId names the log
-     * @param time when it was stored
      * @param bytes how many bytes it has
      */
-    public record Described(@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name, long instance,
-            String logId, String time, long bytes) {
+    @JsonDoc(name = "Checkpoint")
+    public record Described(
+            @JsonDoc("Absent for one without a name") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name,
+            @JsonDoc("The last instance that it includes") long instance,
+            String logId,
+            @JsonDoc(value = "When it was stored", keywords = "'format':'date-time'") String time,
+            long bytes) {
 
         public static Described of(Checkpoint checkpoint) {
             return new Described(checkpoint.name().isEmpty() ? null : checkpoint.name(), checkpoint.instance(),

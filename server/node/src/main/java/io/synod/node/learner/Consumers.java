@@ -9,6 +9,7 @@ import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogSearch;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.stream.Place;
 import io.synod.retention.Retention;
 import io.synod.runtime.EventLoop;
@@ -24,21 +25,25 @@ import org.jspecify.annotations.Nullable;
 /** Says where the consumers of the log are, and how far each is behind. Thread-safe. */
 public final class Consumers {
 
-    /**
-     * A consumer as it is told.
-     *
-     * @param position where it reads on
-     * @param movedAt the log's time at its last move; null if the log had none
-     * @param valuesBehind how many values of all streams follow its position; null if that is not retained here, or not counted yet
-     * @param retained whether this learner still has its position
-     * @param retentionUsed how much of this learner's retention lies after its position, by the limit that is nearest. At 1 it is dropped
-     */
-    public record Described(String name, String position, @Nullable String movedAt, long instancesBehind,
-            @Nullable Long valuesBehind,
-            boolean retained, double retentionUsed) {}
+    /** A consumer as it is told. */
+    @JsonDoc(name = "Consumer")
+    public record Described(
+            String name,
+            @JsonDoc("Where it reads on") String position,
+            @JsonDoc(value = "The log's time at its last move",
+                    keywords = "'format':'date-time'", optional = true) @Nullable String movedAt,
+            long instancesBehind,
+            @JsonDoc(value = "How many values of all streams follow its position; null if that is not retained here,"
+                    + " or not counted yet", optional = true) @Nullable Long valuesBehind,
+            @JsonDoc("Whether this learner still has its position") boolean retained,
+            @JsonDoc(value = "How much of this learner's retention lies after its position, by the nearest limit. At"
+                    + " 1 it is dropped", keywords = "'minimum':0,'maximum':1") double retentionUsed) {}
 
     /** All consumers, by their names. */
-    public record Listing(String logId, List<Described> consumers) {}
+    @JsonDoc(name = "Consumers")
+    public record Listing(
+            String logId,
+            @JsonDoc("By their names") List<Described> consumers) {}
 
     private final Learner learner;
     private final EventLoop loop;

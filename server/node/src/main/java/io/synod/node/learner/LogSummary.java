@@ -1,18 +1,21 @@
 package io.synod.node.learner;
 
+import io.synod.node.schema.JsonDoc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
-* What a learner keeps of the log, and who has yet to read it. A limit that is unlimited is null.
-*
-* @param firstTime the log's time at the first instance that is kept; null if that has none
-* @param usedBytes the size of the store's files; null for a learner without a disk
- * @param freeBytes what is left on the disk; null for a learner without one
-* @param consumers at most twenty: first those that retention is nearest to, then those with the most values before them
-*/
-public record LogSummary(long firstInstance, @Nullable String firstTime, @Nullable Long usedBytes,
-        @Nullable Long freeBytes,
-        @Nullable Long retentionBytes,
-        @Nullable Long retentionInstances, @Nullable Long retentionAgeMillis, int consumerCount,
-        List<Consumers.Described> consumers) {}
+/** What a learner keeps of the log, and who has yet to read it. A limit that is unlimited is null. */
+public record LogSummary(
+        long firstInstance,
+        @JsonDoc(value = "The log's time at the first instance that is kept",
+                keywords = "'format':'date-time'", optional = true) @Nullable String firstTime,
+        @JsonDoc(value = "The size of the store's files; null for a learner without a disk",
+                optional = true) @Nullable Long usedBytes,
+        @JsonDoc(value = "What is left on the disk; null for a learner without one",
+                optional = true) @Nullable Long freeBytes,
+        @JsonDoc(value = "Null if unlimited", optional = true) @Nullable Long retentionBytes,
+        @JsonDoc(value = "Null if unlimited", optional = true) @Nullable Long retentionInstances,
+        @JsonDoc(value = "Null if unlimited", optional = true) @Nullable Long retentionAgeMillis,
+        int consumerCount,
+        @JsonDoc(value = "First those that retention is nearest to, then those that are furthest behind",
+                keywords = "'maxItems':20") List<Consumers.Described> consumers) {}

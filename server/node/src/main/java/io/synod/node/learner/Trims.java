@@ -4,6 +4,7 @@ import io.synod.learner.TrimOutcome;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.LoopUnavailableException;
 import java.net.HttpURLConnection;
@@ -27,13 +28,15 @@ public final class Trims {
      * The result of a trim request.
      *
      * @param instance the instance asked for
-     * @param acceptors how far each acceptor has trimmed, by id; -1 for an acceptor that did not answer
-     * @param learners the instance up to which each learner holds the log, by id, as far as the acceptors were told
-     * @param excluded the ids of learners that acceptors do not wait for
-     * @param notExcluded the learners whose exclusion was refused, each with the acceptors that refused it
      */
-    public record Trimmed(long instance, List<Long> acceptors, List<Long> learners, List<Integer> excluded,
-            List<TrimOutcome.NotExcluded> notExcluded) {}
+    @JsonDoc(name = "Trimmed")
+    public record Trimmed(
+            long instance,
+            @JsonDoc("How far each acceptor has trimmed; -1 for no answer") List<Long> acceptors,
+            @JsonDoc("What each learner holds") List<Long> learners,
+            @JsonDoc("The learners that acceptors do not wait for") List<Integer> excluded,
+            @JsonDoc("The learners that were to be excluded and have not been silent for long enough, with"
+                    + " the acceptors that say so") List<TrimOutcome.NotExcluded> notExcluded) {}
 
     private final EventLoop loop;
     private final TrimRequests requests;

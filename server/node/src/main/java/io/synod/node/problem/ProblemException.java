@@ -77,6 +77,17 @@ public final class ProblemException extends RuntimeException {
         return type;
     }
 
+    /** Returns all members of the problem's JSON, in a new map. */
+    public Map<String, @Nullable Object> members() {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put("type", type.uri().toString());
+        members.put("title", type.title());
+        members.put("status", status);
+        members.put("detail", getMessage());
+        members.putAll(properties);
+        return members;
+    }
+
     /** The further members of the problem, in the order in which they were added. */
     public Map<String, @Nullable Object> properties() {
         return Collections.unmodifiableMap(properties);

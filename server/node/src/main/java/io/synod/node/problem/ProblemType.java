@@ -16,6 +16,7 @@ public enum ProblemType {
     NOT_ACCEPTABLE("Not Acceptable"),
     PRECONDITION_FAILED("Precondition Failed"),
     UNSUPPORTED_MEDIA_TYPE("Unsupported Media Type"),
+    HTTP_500("Internal Server Error"),
 
     // These types concern the caller and its origin.
     NO_TOKEN("A token is needed"),

@@ -2,6 +2,7 @@ package io.synod.node.proposer;
 
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
 import io.synod.proposer.MembersView;
 import io.synod.proposer.Proposer;
 import io.synod.protocol.NodeId;
@@ -30,33 +31,32 @@ public final class MemberCalls {
     private static final long HEAR_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final long LOOK_MILLIS = 50;
 
-    /**
-     * A member.
-     *
-     * @param address the address for the member's datagrams; null if each node uses its own configured list
-     * @param storageId the id of an acceptor's store
-     */
-    public record One(String node, @Nullable String address, @Nullable String storageId) {}
+    /** A member. */
+    @JsonDoc(name = "Member")
+    public record One(
+            @JsonDoc("Such as acceptor-3") String node,
+            @JsonDoc("For its datagrams; null if each node uses its configured list") @Nullable String address,
+            @JsonDoc("The id of an acceptor's store") @Nullable String storageId) {}
 
-    /**
-     * The members of the cluster.
-     *
-     * @param number counts the memberships of the log; 0 before it is formed
-     * @param level the protocol level that the members speak
-     * @param start the first instance that the members decide
-     * @param trimQuorum how many learners must hold an instance before it is trimmed
-     * @param leads whether this proposer leads, so that it can be asked for a change
-     * @param leader the id of the leader as far as this proposer knows; -1 for none
-     * @param waitsFor the condition that must hold before another change, and before leaving nodes may be switched off;
-     *     null if there is none
-     * @param leaving the nodes that the last change removed
-     */
-    public record Members(int number, int level, long start, Quorums quorums, int trimQuorum, List<One> acceptors,
-            List<One> proposers, List<One> learners, boolean leads, int leader, @Nullable String waitsFor,
-            List<String> leaving) {}
+    /** The members of the cluster. */
+    @JsonDoc(name = "Members")
+    public record Members(
+            @JsonDoc("Counts the memberships of the log; 0 before it is formed") int number,
+            @JsonDoc("The protocol level that the members speak") int level,
+            @JsonDoc("The first instance that they decide") long start,
+            Quorums quorums,
+            @JsonDoc("How many learners must hold an instance before it is trimmed") int trimQuorum,
+            List<One> acceptors,
+            List<One> proposers,
+            List<One> learners,
+            @JsonDoc("Whether this proposer leads, so that it can be asked for a change") boolean leads,
+            @JsonDoc("The id of the leader; -1 for none") int leader,
+            @JsonDoc("What must hold before another change, and before leaving nodes may be"
+                    + " switched off") @Nullable String waitsFor,
+            @JsonDoc("The nodes that the last change removed") List<String> leaving) {}
 
-    /** @param number the number of the proposed membership */
-    public record Proposed(int number) {}
+    /** A change that the leader has proposed. */
+    public record Proposed(@JsonDoc("The number of the new membership") int number) {}
 
     private record Attempt(int number, @Nullable RefusedException refused) {}
 

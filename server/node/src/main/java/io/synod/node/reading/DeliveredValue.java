@@ -2,6 +2,7 @@ package io.synod.node.reading;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
@@ -20,20 +21,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param instance the instance at which it was delivered
  * @param index its index among the values delivered there, from 0
- * @param session the session that it was submitted in, as instance and ordinal of its opening
- * @param number its number in the session, from 1; the values of one append share a number
- * @param value its bytes: as text where they are UTF-8, otherwise in base64
- * @param encoding {@code base64} if that is how the bytes are written; absent where they are text
- * @param logId the log that the position is one of; absent where the page around the value says it
- * @param time the log's time at its instance; absent if the instance has none
- * @param streams absent if it belongs to none
- * @param headers absent if it has none
  */
+@JsonDoc(name = "Value")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record DeliveredValue(long instance, int index, String session, long number, String value,
-        @Nullable String encoding,
-        @Nullable String logId, @Nullable String time, @Nullable List<String> streams,
-        @Nullable Map<String, String> headers) {
+public record DeliveredValue(
+        long instance,
+        int index,
+        @JsonDoc("Instance and ordinal of its opening") String session,
+        @JsonDoc("Its number in the session, from 1; the values of one append share a number") long number,
+        @JsonDoc("Text if the bytes are UTF-8, otherwise base64") String value,
+        @JsonDoc(value = "There if value is base64", keywords = "'enum':['base64']") @Nullable String encoding,
+        @JsonDoc("Only where a value stands outside a page") @Nullable String logId,
+        @JsonDoc(value = "The log's time at its instance; absent if the instance has none",
+                keywords = "'format':'date-time'") @Nullable String time,
+        @JsonDoc(value = STREAMS, keywords = STREAM_BOUNDS) @Nullable List<String> streams,
+        @JsonDoc(HEADERS) @Nullable Map<String, String> headers) {
+
+    /** Describes the streams of a value in {@code openapi.json}. */
+    public static final String STREAMS =
+            "Names of 1 to 255 bytes of UTF-8, without control characters, that do not end in an asterisk";
+    public static final String STREAM_BOUNDS = "'maxItems':8,'items':{'type':'string','minLength':1,'maxLength':255}";
+    /** Describes the headers of a value in {@code openapi.json}. */
+    public static final String HEADERS = "Names and texts have at most 4,096 bytes of UTF-8 together";
 
     /** Turns what a read of the log finds into such values. Not for several threads. */
     public abstract static class Maker implements DeliveredLog.ValueConsumer {

@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import io.synod.learner.ReadPoint;
 import io.synod.node.learner.ReadPoints;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.JsonDoc;
 import java.util.Map;
 
 /**
@@ -11,11 +12,12 @@ import java.util.Map;
  * @param log names the log
  * @param instance the last instance delivered; 0 if the log is empty
  */
+@JsonDoc(name = "ReadPosition")
 public record ReadPosition(String log, long instance) {
 
     /** As long as a client-service waits for an outcome, by default. */
-    private static final long WAIT_MILLIS_DEFAULT = 10_000;
-    private static final long WAIT_MILLIS_MAX = 60_000;
+    public static final long WAIT_MILLIS_DEFAULT = 10_000;
+    public static final long WAIT_MILLIS_MAX = 60_000;
 
     /**
      * Waits for the linearizable read point, as long as the parameter {@code wait} says.

@@ -1,12 +1,14 @@
 package io.synod.node.reading;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogSearch;
 import io.synod.learner.log.LogWatch;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.SessionId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,10 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValuePages {
 
+    /** The longest time for which an empty page is held back. */
+    public static final long WAIT_MILLIS_MAX = 60_000;
+
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 10_000;
     private static final long PAGE_BYTES_MAX = 1 << 20;
-    private static final long WAIT_MILLIS_MAX = 60_000;
     /** How many values are looked at in one read for those of one session. */
     private static final int VALUES_A_SCAN = 8_192;
     /** How often the log is read in vain for one page; each read has bounds of its own. */
@@ -34,22 +38,20 @@ public final class ValuePages {
      *
      * @param logId names the log
      * @param values the values, in order
-     * @param next where the next page begins; without values and up to {@code lastInstance}, where the search continues
-     * @param firstInstance the first instance that is retained
-     * @param lastInstance the last instance that was delivered
-     * @param complete false if the read began at the earliest value, or went back to it, and retention has dropped earlier ones (rule T10)
-     * @param stopped why nothing more will be delivered here; absent while more may be
-     * @param paused why nothing is delivered here for now; absent while deliveries go on
      */
+    @JsonDoc(name = "Page")
     public record Page(
             String logId,
             List<DeliveredValue> values,
-            String next,
-            long firstInstance,
-            long lastInstance,
-            boolean complete,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String stopped,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String paused) {}
+            @JsonDoc("Where the next page begins. If there are no values and it is not after lastInstance,"
+                    + " enough of the log was looked at in vain: continue from there at once. A condition on"
+                    + " the streams that were read to their end names this position") String next,
+            @JsonDoc("The first instance that is retained") long firstInstance,
+            @JsonDoc("The last that was delivered") long lastInstance,
+            @JsonDoc("False if the read reaches back to the earliest value that is retained, and retention"
+                    + " has dropped earlier ones") boolean complete,
+            @JsonDoc("Why the learner delivers no more") @JsonInclude(Include.NON_NULL) @Nullable String stopped,
+            @JsonDoc("Why the learner delivers nothing for now") @JsonInclude(Include.NON_NULL) @Nullable String paused) {}
 
     /** The room in memory for one request's page. A request that waits for values holds none. */
     public interface Room {

@@ -1,5 +1,6 @@
 package io.synod.node.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.synod.cluster.KeyFile;
 import io.synod.cluster.KeyFollower;
 import io.synod.node.ServerNode;
@@ -7,8 +8,8 @@ import io.synod.node.learner.LogSummaries;
 import io.synod.node.learner.LogSummary;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
+import io.synod.node.schema.JsonDoc;
 import io.synod.node.status.NodeViews;
-import io.synod.node.status.StoreProbe;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
@@ -41,13 +42,19 @@ public final class NodeReport {
     /** A loop that is well comes round about every second; one that has not for this long is stuck. */
     public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /**
-    * All that is shown. {@link NodeJson} writes it.
-    *
-    * @param log null for a node without a learner
-    */
-    public record Descriptor(NodeInfo node, ClusterInfo cluster, LoopInfo loop, TransportInfo transport,
-            List<PeerInfo> peers, @Nullable Long viewAgeMillis, Map<String, Object> roles, @Nullable LogSummary log) {}
+    /** All that is shown. {@link NodeJson} writes it. */
+    @JsonDoc(name = "Node", value = "For people and the command line; the inner members may change with a version")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Descriptor(
+            @JsonDoc(value = "Role, id, name, incarnation and protocol levels", opaque = true) NodeInfo node,
+            @JsonDoc(value = "Members, quorums and protocol level", opaque = true) ClusterInfo cluster,
+            @JsonDoc(opaque = true) LoopInfo loop,
+            @JsonDoc(opaque = true) TransportInfo transport,
+            @JsonDoc(opaque = true) List<PeerInfo> peers,
+            @Nullable Long viewAgeMillis,
+            @JsonDoc("The view of each role") Map<String, Object> roles,
+            @JsonDoc(value = "What the learner keeps of the log, and who has yet to read it; null for a node without"
+                    + " a learner") @Nullable LogSummary log) {}
 
     /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks. */
     public record NodeInfo(String role, int id, String name, String incarnation, Levels levels) {}
@@ -202,12 +209,5 @@ public final class NodeReport {
                 peer.address() == null ? null : peer.address().toString(), peer.problem(),
                 silentNanos == Long.MAX_VALUE ? null : TimeUnit.NANOSECONDS.toMillis(silentNanos),
                 node.keyIdOf(peer.node()));
-    }
-
-    /** Returns whether a node with a learner serves now, by what a service's readiness probe asks. A quorum is not among that. */
-    public boolean isReady(StoreProbe learnerStore) {
-        NodeViews.Views current = views.current();
-        return loop.state() == EventLoop.State.RUNNING && loop.sinceLastRoundNanos() < STUCK_NANOS && current != null
-                && current.storageFailure() == null && learnerStore.failure() == null && views.removals().isEmpty();
     }
 }

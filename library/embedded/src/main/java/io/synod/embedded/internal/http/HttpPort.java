@@ -3,8 +3,18 @@ package io.synod.embedded.internal.http;
 import io.synod.cluster.ConfigurationException;
 import io.synod.logging.Logger;
 import io.synod.node.ServerNode;
+import io.synod.node.api.Api;
+import io.synod.node.api.HealthProbes;
+import io.synod.node.api.ReadApi;
+import io.synod.node.http.Binding;
+import io.synod.node.http.CallServer;
+import io.synod.node.http.CallTable;
+import io.synod.node.http.Guard;
+import io.synod.node.http.Served;
 import io.synod.node.part.NodeDescription;
+import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.Subscribers;
+import io.synod.node.report.NodeReport;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.PeriodicTask;
 import io.synod.runtime.Threads;
@@ -13,6 +23,8 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -31,7 +43,7 @@ public final class HttpPort implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 
-    private final HttpGuard guard;
+    private final Guard guard;
     private final long silenceNanosMax;
     private final ServerSocket listener;
     private final @Nullable SSLContext tls;
@@ -47,7 +59,7 @@ public final class HttpPort implements AutoCloseable {
      * @throws UncheckedIOException if the port cannot be bound
      */
     public HttpPort(NodeDescription description, @Nullable SSLContext tls) {
-        this.guard = new HttpGuard(description, tls != null);
+        this.guard = MemberAccess.guard(description, tls != null);
         this.silenceNanosMax = Subscribers.silenceNanosMax(description.properties());
         this.tls = tls;
         InetSocketAddress udp = description.udp().bind();
@@ -62,30 +74,44 @@ public final class HttpPort implements AutoCloseable {
 
     /** Begins to answer the calls to a replica. */
     public void serve(ServerNode node, Subscribers subscribers) {
-        // The JSON library takes long to load, so the routes are made when the first call comes.
-        Supplier<Routes> routes = new Supplier<>() {
-            private @Nullable Routes made;
+        serve(node, subscribers, () -> Api.TABLE);
+    }
+
+    /** Begins to answer the calls of a table, which is asked for when the first call comes. */
+    public void serve(ServerNode node, Subscribers subscribers, Supplier<CallTable> table) {
+        // The table and the JSON library take long to load, and the start of the node should not wait for them.
+        Supplier<CallServer> server = new Supplier<>() {
+            private @Nullable CallServer made;
 
             @Override
-            public synchronized Routes get() {
+            public synchronized CallServer get() {
                 if (made == null) {
-                    made = new Routes(node, subscribers, silenceNanosMax);
+                    made = newServer(table.get(), node, subscribers);
                 }
                 return made;
             }
         };
-        accepting.start(() -> accept(routes), Duration.ZERO, AFTER_FAILURE);
+        accepting.start(() -> accept(server), Duration.ZERO, AFTER_FAILURE);
         watching.start(() -> connections.keySet().forEach(Connection::closeIfOverdue), BETWEEN_LOOKS, BETWEEN_LOOKS);
     }
 
-    private void accept(Supplier<Routes> routes) {
+    private CallServer newServer(CallTable table, ServerNode node, Subscribers subscribers) {
+        List<Binding> own = new ArrayList<>(HealthProbes.of(node));
+        own.add(new Binding(ReadApi.WEB_SOCKET,
+                request -> ServerWebSocket.serve(request, subscribers, node.learner().log(), silenceNanosMax)));
+        Served served = new Served(node, new NodeReport(node, List::of), guard.tickets(), subscribers);
+        return new CallServer(table, guard, table.bind(served, own).stream()
+                .filter(binding -> binding.call().whyNotEmbedded() == null).toList());
+    }
+
+    private void accept(Supplier<CallServer> server) {
         try {
             while (true) {
                 Connection connection = new Connection(listener.accept(), silenceNanosMax);
                 if (connections.size() >= CONNECTIONS_MAX) {
                     connection.abort();
                 } else {
-                    Thread thread = Thread.ofVirtual().name("synod-http-call").unstarted(() -> run(connection, routes));
+                    Thread thread = Thread.ofVirtual().name("synod-http-call").unstarted(() -> run(connection, server));
                     connections.put(connection, thread);
                     thread.start();
                 }
@@ -97,11 +123,10 @@ public final class HttpPort implements AutoCloseable {
         }
     }
 
-    private void run(Connection connection, Supplier<Routes> routes) {
+    private void run(Connection connection, Supplier<CallServer> server) {
         try {
             connection.begin(tls);
-            Exchange exchange = new Exchange(connection);
-            guard.answer(exchange, () -> routes.get().answer(exchange));
+            answer(new SocketExchange(connection), server);
             connection.end();
         } catch (IOException e) {
             log.debug("A connection from {} has ended: {}", connection.source(), e.toString());
@@ -109,6 +134,17 @@ public final class HttpPort implements AutoCloseable {
             connection.abort();
             connections.remove(connection);
         }
+    }
+
+    private static void answer(SocketExchange exchange, Supplier<CallServer> server) throws IOException {
+        try {
+            exchange.readHead();
+        } catch (ProblemException e) {
+            server.get().refuse(exchange, e);
+            return;
+        }
+        server.get().serve(exchange);
+        exchange.finish();
     }
 
     /** Closes the port and all connections, and waits a moment for calls that are under way. */

@@ -6,12 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -23,10 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target the path and the query, as they were sent
  * @param path decoded
- * @param query the values of each parameter, decoded
  * @param headers by their names in lower case; the values of a repeated header have commas between them
  */
-record RequestHead(String method, String target, String path, Map<String, String[]> query,
+record RequestHead(String method, String target, String path,
         Map<String, String> headers) {
 
     private static final int BYTES_MAX = 16 << 10;
@@ -58,7 +52,7 @@ record RequestHead(String method, String target, String path, Map<String, String
         }
         try {
             URI uri = new URI("http://host" + line.group(2));
-            return new RequestHead(line.group(1), line.group(2), uri.getPath(), query(uri.getRawQuery()), headers);
+            return new RequestHead(line.group(1), line.group(2), uri.getPath(), headers);
         } catch (URISyntaxException e) {
             throw ProblemException.badRequest("path and query must be encoded as in RFC 3986, such as from=42%3A7");
         }
@@ -77,20 +71,6 @@ record RequestHead(String method, String target, String path, Map<String, String
             line.append((char) next);
         }
         return line.substring(0, line.length() - (line.toString().endsWith("\r") ? 1 : 0));
-    }
-
-    private static Map<String, String[]> query(@Nullable String raw) {
-        Map<String, List<String>> given = new LinkedHashMap<>();
-        for (String pair : raw == null ? new String[0] : raw.split("&")) {
-            String[] parts = pair.split("=", 2);
-            if (!pair.isEmpty()) {
-                given.computeIfAbsent(URLDecoder.decode(parts[0], StandardCharsets.UTF_8), name -> new ArrayList<>())
-                        .add(parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
-            }
-        }
-        Map<String, String[]> query = new LinkedHashMap<>();
-        given.forEach((name, values) -> query.put(name, values.toArray(String[]::new)));
-        return query;
     }
 
     /** Returns a header by its name in any case; null if there is none. */

@@ -1,6 +1,7 @@
 package io.synod.embedded.internal.http;
 
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.Frames;
 import io.synod.node.reading.Subscriber;
@@ -58,16 +59,15 @@ final class ServerWebSocket implements SubscriberSocket {
      *
      * @throws ProblemException if the handshake or its query is refused
      */
-    static void serve(Exchange exchange, Subscribers subscribers, DeliveredLog log, long silenceNanosMax)
+    static void serve(Request request, Subscribers subscribers, DeliveredLog log, long silenceNanosMax)
             throws IOException, InterruptedException {
+        SocketExchange exchange = (SocketExchange) request.exchange();
         String key = exchange.requestHeader("Sec-WebSocket-Key");
-        if (key == null || !exchange.head().method().equals("GET")
-                || !"websocket".equalsIgnoreCase(exchange.requestHeader("Upgrade"))
-                || !"13".equals(exchange.requestHeader("Sec-WebSocket-Version"))) {
+        if (key == null || request.isHead() || !"13".equals(exchange.requestHeader("Sec-WebSocket-Version"))) {
             throw ProblemException.badRequest(
                     "this path needs a WebSocket of version 13. GET /api/values reads the log without a WebSocket");
         }
-        Subscription subscription = subscribers.admit(exchange.head().query());
+        Subscription subscription = subscribers.admit(request.query());
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
                 .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
         if (protocol != null) {

@@ -79,7 +79,7 @@ class HttpPortTests {
         }
         assertThat(call("x" + READER, "/api/values", null).body()).contains("wrong-token");
         assertThat(call(READER, "/actuator/backup", "{}").body()).contains("role-too-small");
-        assertThat(members.call(0, "/actuator/health/../paxos", null).statusCode()).isEqualTo(404);
+        assertThat(members.call(0, "/actuator/health/../paxos", null).statusCode()).isEqualTo(400);
         assertThat(
                 members.call(0, "/api/values", null, "Authorization", "Bearer " + READER, "Origin", "http://a.example")
                         .statusCode())

@@ -1,0 +1,50 @@
+package io.synod.embedded.internal.http;
+
+import static io.synod.cluster.PaxosProperties.ALLOW_OPEN_HTTP;
+import static io.synod.cluster.PaxosProperties.HTTP_TOKEN_FILE;
+import static io.synod.cluster.PaxosProperties.TOKENS_FILE;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.PropertyValues;
+import io.synod.logging.Logger;
+import io.synod.node.access.TokenRegistry;
+import io.synod.node.http.Guard;
+import io.synod.node.part.HttpTokens;
+import io.synod.node.part.NodeDescription;
+import io.synod.udp.PeerAddress;
+
+/**
+ * Reads from a member's properties who may call the member. A member beyond the loopback that has a cluster key and no
+ * tokens answers only the probes of health, and the calls of other learners, whose answers the key seals.
+ */
+final class MemberAccess {
+
+    private static final Logger log = Logger.of(MemberAccess.class);
+
+    private MemberAccess() {}
+
+    /** @throws ConfigurationException if the tokens are wrong, or nothing guards a port that other hosts reach */
+    static Guard guard(NodeDescription description, boolean encrypted) {
+        PropertyValues properties = description.properties();
+        boolean loopback = description.udp().bind().getAddress().isLoopbackAddress();
+        TokenRegistry tokens = HttpTokens.inForce(properties) ? new TokenRegistry(properties, System::nanoTime) : null;
+        boolean open = tokens == null && (loopback || properties.get(ALLOW_OPEN_HTTP));
+        boolean sealed = description.keys() != null;
+        if (tokens == null && !open && !sealed) {
+            throw TOKENS_FILE.refuse(null, "without a cluster key, HTTP beyond the loopback needs tokens; "
+                    + ALLOW_OPEN_HTTP + "=true allows HTTP without tokens, in a network that you trust");
+        }
+        if (tokens != null && properties.find(HTTP_TOKEN_FILE) == null && !sealed
+                && description.layout().learners() > 1) {
+            throw HTTP_TOKEN_FILE.refuse(null, "members that ask for tokens and have no cluster key need a token to"
+                    + " catch up from each other: tokenFile(...) names its file");
+        }
+        if (open && !loopback) {
+            log.warn("HTTP asks for no token: anyone who reaches this member can read the log and change the members");
+        } else if (tokens != null && !loopback && !encrypted) {
+            log.warn("HTTP is not encrypted: anyone who sees the traffic can read tokens and values");
+        }
+        return Guard.ofEmbedded(tokens, open, sealed,
+                description.cluster().addresses().values().stream().map(PeerAddress::host).toList());
+    }
+}

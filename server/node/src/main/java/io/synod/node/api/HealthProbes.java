@@ -1,0 +1,78 @@
+package io.synod.node.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.synod.node.ServerNode;
+import io.synod.node.http.Binding;
+import io.synod.node.http.Call;
+import io.synod.node.http.Request;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.node.report.NodeReport;
+import io.synod.node.schema.JsonDoc;
+import io.synod.node.status.NodeViews;
+import io.synod.runtime.EventLoop;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Answers the probes of health for a node with a learner that runs without Spring Boot, by the rules of a service's
+ * health groups. Anyone may ask, so the reasons stay in {@code /actuator/paxos} and in the log. Thread-safe.
+ */
+public final class HealthProbes {
+
+    /** The health of a node. Only Spring Boot gives components and groups. */
+    @JsonDoc(name = "Health")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Health(@JsonDoc("Such as UP or DOWN") String status,
+            @JsonDoc("The status of each, with its details") @Nullable Map<String, Object> components,
+            @Nullable List<String> groups) {}
+
+    private final ServerNode node;
+
+    private HealthProbes(ServerNode node) {
+        this.node = node;
+    }
+
+    /** Returns the handlers of {@link NodeApi#HEALTH} and {@link NodeApi#HEALTH_GROUP}. */
+    public static List<Binding> of(ServerNode node) {
+        HealthProbes probes = new HealthProbes(node);
+        return List.of(new Binding(NodeApi.HEALTH, request -> probes.answer("readiness", request)),
+                new Binding(NodeApi.HEALTH_GROUP, request -> probes.answer(request.text("group"), request)));
+    }
+
+    private void answer(String group, Request request) throws IOException {
+        boolean isUp = switch (group) {
+            case "liveness" -> isAlive();
+            case "readiness" -> isReady();
+            case "member" -> isReady() && node.views().absences().isEmpty();
+            default -> throw ProblemException.notFound(ProblemType.NOT_FOUND,
+                    "the groups of health are liveness, readiness and member");
+        };
+        Health health = new Health(isUp ? "UP" : group.equals("liveness") ? "DOWN" : "OUT_OF_SERVICE", null, null);
+        // A probe gets its status whatever it accepts.
+        byte[] json = JsonMapper.shared().writeValueAsBytes(health);
+        request.begin(isUp ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE, Call.JSON, json.length)
+                .write(json);
+    }
+
+    /** Returns false only for faults that a restart may fix. */
+    private boolean isAlive() {
+        EventLoop loop = node.loop();
+        NodeViews.Views views = node.views().current();
+        return (views == null || views.storageFailure() == null) && switch (loop.state()) {
+            case NEW, STOPPED -> true;
+            case RUNNING -> loop.sinceLastRoundNanos() < NodeReport.STUCK_NANOS;
+            case FAILED -> false;
+        };
+    }
+
+    /** Readiness does not ask for a quorum, since all members of a cluster would become unready together. */
+    private boolean isReady() {
+        return isAlive() && node.loop().state() == EventLoop.State.RUNNING && node.views().current() != null
+                && node.learner().storeProbe().failure() == null && node.views().removals().isEmpty();
+    }
+}

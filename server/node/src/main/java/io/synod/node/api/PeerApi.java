@@ -1,0 +1,74 @@
+package io.synod.node.api;
+
+import static io.synod.node.http.Call.Content.bytes;
+import static io.synod.node.http.Parameter.In.QUERY;
+import static io.synod.node.http.Parameter.integer;
+import static io.synod.node.http.Parameter.number;
+import static io.synod.node.http.Parameter.text;
+import static io.synod.node.http.Parameter.texts;
+import static io.synod.protocol.RoleType.LEARNER;
+
+import io.synod.cluster.HttpRole;
+import io.synod.cluster.HttpStreamCalls;
+import io.synod.learner.peer.PeerServer;
+import io.synod.node.http.Call;
+import io.synod.node.http.Parameter;
+import io.synod.node.http.Served;
+import io.synod.node.reading.BinaryPages;
+import io.synod.node.reading.StreamChecks;
+import java.util.List;
+import java.util.Objects;
+
+/** The calls that other learners and the library make. They are not published, because only our programs make them. */
+final class PeerApi {
+
+    private static final Parameter LOG = text(QUERY, "log", "The id of the log that the positions are of");
+
+    static final List<Call> ALL = List.of(
+            call("GET", "/peer/log", "transferLog", "The decided batches").sealed()
+                    .parameter(number(QUERY, "from", "The first instance").required())
+                    .handledBy(served -> request -> server(served).log(request.number("from"), request.exchange())),
+            call("GET", "/peer/snapshot", "transferSnapshot", "The log's state at an instance").sealed()
+                    .parameter(number(QUERY, "instance", "The instance; by default the learner chooses"))
+                    .parameter(integer(QUERY, "offset", "How many bytes to skip"))
+                    .handledBy(served -> request -> server(served).snapshot(request.number("instance"),
+                            Objects.requireNonNullElse(request.integer("offset"), 0), request.exchange())),
+            call("GET", "/peer/snapshots", "listSnapshots", "The instances that have a snapshot").sealed()
+                    .handledBy(served -> request -> server(served).snapshots(request.exchange())),
+            call("GET", "/peer/checkpoints", "listNewestCheckpoints", "The newest checkpoint of each name").sealed()
+                    .handledBy(served -> request -> server(served).checkpoints(request.exchange())),
+            call("GET", "/peer/checkpoint", "transferCheckpoint", "An application's bytes of a checkpoint").sealed()
+                    .parameter(number(QUERY, "instance", "The instance of the checkpoint").required())
+                    .parameter(text(QUERY, "name", "The name of the checkpoint"))
+                    .handledBy(served -> request -> server(served).checkpoint(request.number("instance"),
+                            request.text("name"), request.exchange())),
+            call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
+                    .handledBy(served -> request -> request.bytes(served.learner().states().newest())),
+            call("GET", "/peer/values", "readBinaryPage", "A page of the log")
+                    .parameter(text(QUERY, "from", "Where to begin"))
+                    .parameter(integer(QUERY, "limit", "How many values at most"))
+                    .parameter(texts("stream", "Only the values of these streams"))
+                    .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG)
+                    .handledBy(served -> request -> request
+                            .bytes(new BinaryPages(served.learner().log(), checks(served)).page(request.query()))),
+            call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
+                    .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),
+            call("POST", HttpStreamCalls.PATH, "checkAppend", "Hold the conditions of an append against the log")
+                    .takes(HttpRole.READER).unaudited().parameter(LOG).body(bytes(Call.BYTES))
+                    .handledBy(served -> request -> request
+                            .bytes(checks(served).check(request.query(), request.body()))));
+
+    private PeerApi() {}
+
+    private static Call call(String method, String path, String id, String summary) {
+        return new Call(method, path, id, summary).at(LEARNER).unpublished().answer(200, summary, bytes(Call.BYTES));
+    }
+
+    private static PeerServer server(Served served) {
+        return served.learner().peerServer();
+    }
+
+    private static StreamChecks checks(Served served) {
+        return new StreamChecks(served.learner());
+    }
+}

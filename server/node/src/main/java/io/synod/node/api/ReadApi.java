@@ -1,0 +1,184 @@
+package io.synod.node.api;
+
+import static io.synod.node.http.Call.Content.json;
+import static io.synod.node.http.Parameter.In.QUERY;
+import static io.synod.node.http.Parameter.flag;
+import static io.synod.node.http.Parameter.integer;
+import static io.synod.node.http.Parameter.number;
+import static io.synod.node.http.Parameter.text;
+import static io.synod.node.http.Parameter.texts;
+import static io.synod.node.problem.ProblemType.BAD_REQUEST;
+import static io.synod.node.problem.ProblemType.DAMAGED;
+import static io.synod.node.problem.ProblemType.FOREIGN_ORIGIN;
+import static io.synod.node.problem.ProblemType.GONE;
+import static io.synod.node.problem.ProblemType.NOT_DELIVERED;
+import static io.synod.node.problem.ProblemType.NO_QUORUM;
+import static io.synod.node.problem.ProblemType.OTHER_LOG;
+import static io.synod.node.problem.ProblemType.OVERLOADED;
+import static io.synod.node.problem.ProblemType.STOPPED;
+import static io.synod.node.problem.ProblemType.UNAVAILABLE;
+import static io.synod.protocol.RoleType.LEARNER;
+
+import io.synod.node.http.Call;
+import io.synod.node.http.Call.Content;
+import io.synod.node.http.Parameter;
+import io.synod.node.learner.Consumers;
+import io.synod.node.reading.PageRooms;
+import io.synod.node.reading.ReadPosition;
+import io.synod.node.reading.ValuePages;
+import java.util.List;
+
+/** The calls that read the delivered log. */
+public final class ReadApi {
+
+    private static final String FROM_PATTERN =
+            "^(earliest|latest|[0-9]+(:[0-9]+)?|[0-9]{4}-[0-9]{2}-[0-9]{2}T.+)$";
+
+    private static final Parameter STREAM = texts("stream",
+            "Only the values of this stream, or with an asterisk at its end of"
+                    + " all streams that begin so; up to 16 times.")
+            .with("maxItems", 16).example(List.of("booking-*"));
+
+    private static final Parameter SESSION = text(QUERY, "client", "Only the values of this session.")
+            .with("pattern", "^[0-9]+/[0-9]+$").example("17/2");
+
+    public static final Call VALUES = new Call("GET", "/api/values", "readValues", "Read delivered values")
+            .at(LEARNER)
+            .describedAs("A page of the log, or with Accept: application/x-ndjson a line for each value: a range, or"
+                    + " with follow=true the log as it grows. The last line is an object with the member problem if"
+                    + " the answer breaks off.")
+            .curl("curl '{learner}/api/values?from=1&limit=10'",
+                    "curl -N -H 'Accept: application/x-ndjson' '{learner}/api/values?follow=true'",
+                    "curl '{learner}/api/values?stream=booking-17&order=newest&limit=1'")
+            .parameter(text(QUERY, "from",
+                    "Where to begin: an instance (42), a position (42:7), a time of the log"
+                            + " (2026-12-24T18:00:00Z), earliest or latest. By default earliest, with"
+                            + " follow=true or order=newest latest.")
+                    .with("pattern", FROM_PATTERN).example("42:7"))
+            .parameter(STREAM)
+            .parameter(text(QUERY, "order",
+                    "Only for a page, and neither with wait nor with client: newest reads backwards, the"
+                            + " values before from.")
+                    .with("enum", List.of("oldest", "newest")).with("default", "oldest"))
+            .parameter(number(QUERY, "limit",
+                    "How many values at most: of a page 100 by default and 10000 at most, of lines any"
+                            + " number. The rest of an append may exceed it.")
+                    .with("minimum", 1).example(100))
+            .parameter(integer(QUERY, "wait",
+                    "Only for a page: for how many milliseconds an empty page is held back until there is"
+                            + " a value.")
+                    .with("minimum", 0).with("maximum", ValuePages.WAIT_MILLIS_MAX).with("default", 0))
+            .parameter(number(QUERY, "to", "Only for lines: the last instance.").with("minimum", 1))
+            .parameter(flag(QUERY, "follow", "Only for lines: continue as values are delivered.")
+                    .with("default", false))
+            .parameter(SESSION)
+            .parameter(text(QUERY, "log", "The id of the log that the position is one of; another log is refused.")
+                    .example("0a0b0c0d0e0f1011"))
+            .answer(200, "A page, or lines",
+                    json(ValuePages.Page.class,
+                            "{'logId':'0a0b0c0d0e0f1011','values':[{'instance':42,'index':7,'session':'17/2',"
+                                    + "'number':5,'value':'ab','time':'2026-01-02T03:04:05.678Z',"
+                                    + "'streams':['booking-17'],'headers':{'type':'Booked'}}],'next':'43:0',"
+                                    + "'firstInstance':1,'lastInstance':42,'complete':true}"),
+                    new Content(ValueLines.MEDIA_TYPE, Shapes.StreamLine.class,
+                            "{'instance':42,'index':7,'session':'17/2','number':5,'value':'ab',"
+                                    + "'logId':'0a0b0c0d0e0f1011'}"))
+            .problem(400, "A parameter is wrong, or not known", "limit is '0'; must be between 1 and 10000",
+                    BAD_REQUEST)
+            .problem(403, "A page of a foreign origin, where paxos.learner.allowed-origins allows some",
+                    "pages of https://elsewhere.example may not do this here; paxos.learner.allowed-origins allows"
+                            + " GET and POST to an origin",
+                    FOREIGN_ORIGIN)
+            .problem(409, "The position is one of another log",
+                    "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 0000000000000001",
+                    OTHER_LOG)
+            .problem(410, "The position is not retained any more",
+                    "what was delivered at 4:0 is not retained any more; the first retained instance is 5; there is"
+                            + " no checkpoint",
+                    GONE)
+            .withMembers("{'firstInstance':5,'checkpoint':null}")
+            .problem(429, "Too many pages are being read, or too many subscribers are connected",
+                    "too many pages are being read at this learner; try again later", OVERLOADED)
+            .problem(500, "This learner cannot read what it stored at the position any more; another has it",
+                    "what this learner stored of instance 42 is damaged; another learner has it, and the log"
+                            + " continues here after the damage",
+                    DAMAGED)
+            .withMembers("{'damagedInstance':42}")
+            .handledBy(served -> new ValueReads(served.learner().log(), served.subscribers(),
+                    new PageRooms(PageRooms.USUAL)));
+
+    /** Each server binds this call to its own WebSocket. */
+    public static final Call WEB_SOCKET = new Call("GET", "/ws/values", "subscribe", "Subscribe by WebSocket")
+            .at(LEARNER)
+            .describedAs("Every delivered value in order: a text frame of JSON each, or with the subprotocol"
+                    + " synod.binary.v1 binary batches; those of synod.binary.v2 also have times, streams and"
+                    + " headers. docs/applications.md lists the close codes.")
+            .parameter(text(QUERY, "from",
+                    "Where to begin: an instance (42), a position (42:7), a time of the log"
+                            + " (2026-12-24T18:00:00Z), earliest or latest. By default latest.")
+                    .with("pattern", FROM_PATTERN).example("42:7"))
+            .parameter(STREAM)
+            .parameter(SESSION)
+            .parameter(text(QUERY, "log", "The id of the log that the position is one of.")
+                    .example("0a0b0c0d0e0f1011"))
+            .parameter(flag(QUERY, "progress",
+                    "Also tells how far the log was searched when no value is for this reader: a frame"
+                            + " {\"next\":43,\"logId\":\"...\"} says that everything before that instance"
+                            + " was sent.")
+                    .with("default", false))
+            .parameter(NodeApi.TICKET)
+            .webSocket(null, Shapes.ValuesFrame.class)
+            .problem(400, "A parameter is wrong, or not known, or the request is for no WebSocket",
+                    "from is 'x'; must be an instance from 1, or an instance, a colon and an index, such as 42 or"
+                            + " 42:7, or earliest, or latest",
+                    BAD_REQUEST)
+            .problem(403, "A page of a foreign origin",
+                    "pages of https://elsewhere.example may open no WebSocket here; paxos.learner.allowed-origins"
+                            + " allows them",
+                    FOREIGN_ORIGIN)
+            .problem(409, "Another log",
+                    "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 0000000000000001",
+                    OTHER_LOG)
+            .problem(503, "As many are connected as may be",
+                    "there are 4096 subscribers, and no more are taken (paxos.learner.subscribers-max)", OVERLOADED);
+
+    static final Call POSITION = new Call("GET", "/api/position", "readPosition",
+            "Ask for a position to read at")
+            .at(LEARNER)
+            .describedAs("Answered when this learner has delivered all that was delivered anywhere, or acknowledged,"
+                    + " before the request came. So who has applied the log up to the instance answers a read from"
+                    + " their own state, and misses nothing that anybody had seen before (linearizable). No entry is"
+                    + " added to the log; requests that come together wait for one question to the acceptors.")
+            .curl("curl {learner}/api/position")
+            .parameter(integer(QUERY, "wait", "For how many milliseconds an answer is waited for at most.")
+                    .with("minimum", 1).with("maximum", ReadPosition.WAIT_MILLIS_MAX)
+                    .with("default", ReadPosition.WAIT_MILLIS_DEFAULT))
+            .answer(200, "The log, and the last instance that is delivered here; 0 while the log is empty",
+                    json(ReadPosition.class, "{'log':'0a0b0c0d0e0f1011','instance':42}"))
+            .problem(400, "A parameter is wrong, or not known", "wait is '0'; must be between 1 and 60000",
+                    BAD_REQUEST)
+            .problem(503,
+                    "No position in time, since too few acceptors answered; or this learner lacks what they have"
+                            + " accepted (not-delivered), or delivers no more (stopped), or is about to end"
+                            + " (unavailable). Ask again, or another learner.",
+                    "within 10000 ms only 1 of the 2 required acceptors told this learner what they accepted",
+                    NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
+            .handledBy(served -> request -> request
+                    .json(ReadPosition.await(served.learner().readPoints(), request.query())));
+
+    static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")
+            .at(LEARNER)
+            .describedAs("Each named position, and how far it is behind at this learner. POST /api/appends creates,"
+                    + " moves and deletes consumers.")
+            .curl("curl {learner}/api/consumers")
+            .answer(200, "The consumers",
+                    json(Consumers.Listing.class,
+                            "{'logId':'0a0b0c0d0e0f1011','consumers':[{'name':'billing','position':'42:8',"
+                                    + "'movedAt':'2026-01-02T03:04:05.678Z','instancesBehind':3,'valuesBehind':17,"
+                                    + "'retained':true,'retentionUsed':0.001}]}"))
+            .handledBy(served -> request -> request.json(served.learner().consumers().list()));
+
+    static final List<Call> ALL = List.of(VALUES, WEB_SOCKET, POSITION, CONSUMERS);
+
+    private ReadApi() {}
+}

@@ -1,0 +1,218 @@
+package io.synod.node.api;
+
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.log.LogWatch;
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.http.Exchange;
+import io.synod.node.http.Request;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.DeliveredValue;
+import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.Subscriber;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.ValueJson;
+import io.synod.protocol.SessionId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Writes a range of the delivered log, or the log as it grows, as one line of JSON for each value. The request's own
+ * thread writes, and waits while the client does not read. A failure before the first line is answered as a problem.
+ * After a later failure the last line is an object with the member {@code problem}.
+ */
+final class ValueLines {
+
+    /** A client that wants lines accepts this media type. */
+    static final String MEDIA_TYPE = "application/x-ndjson";
+
+    private static final int INSUFFICIENT_STORAGE = 507;
+    private static final int VALUES_A_READ = 1_000;
+    private static final long BYTES_A_READ = 1 << 20;
+    /** After this time without a value an empty line is written, which fails if the client has left. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private final DeliveredLog log;
+    private final Subscribers subscribers;
+    private final ValueJson json = new ValueJson(JsonMapper.shared());
+
+    ValueLines(DeliveredLog log, Subscribers subscribers) {
+        this.log = log;
+        this.subscribers = subscribers;
+    }
+
+    /**
+     * What is to be written.
+     *
+     * @param start where to begin
+     * @param to the last instance
+     * @param limit how many values at most
+     * @param follow whether to wait for instances that are not delivered yet
+     * @param client the session whose values are wanted, or null for all
+     * @param logId names the log that the position is one of; null if the client did not say
+     */
+    record Range(
+            ReadParameters.Start start,
+            long to,
+            long limit,
+            boolean follow,
+            @Nullable SessionId client,
+            @Nullable String logId) {
+
+        static Range of(ReadParameters given, DeliveredLog log) {
+            boolean follow = given.flag("follow");
+            // A log that grows faster than it is read would have no end.
+            long to = given.number("to", follow ? Long.MAX_VALUE : log.last(), 1, Long.MAX_VALUE);
+            return new Range(
+                    given.start(log, follow ? "latest" : "earliest"),
+                    follow ? to : Math.min(to, log.last()),
+                    given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
+                    follow,
+                    given.client(),
+                    given.log());
+        }
+    }
+
+    /**
+     * Writes a range.
+     *
+     * @throws PositionGoneException if it begins before what is retained
+     * @throws ProblemException if there is no place for another reader
+     */
+    void write(Range range, Request request) throws IOException, InterruptedException {
+        if (request.isHead()) {
+            // Nothing would ever be sent, so nothing would show that the client has left.
+            request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH).flush();
+            return;
+        }
+        if (!subscribers.enter()) {
+            throw ProblemException.overloaded("there are " + subscribers.max()
+                    + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
+        }
+        try (LogWatch.Follower follower = subscribers.watch().follow(range.client())) {
+            new Writer(range, request).write(follower);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } finally {
+            subscribers.leave();
+        }
+    }
+
+    /** Writes one stream. */
+    private final class Writer extends DeliveredValue.Maker {
+
+        private final Range range;
+        private final Request request;
+        private long left;
+        private boolean isInAppend;
+        private @Nullable DeliveredValue taken;
+        private @Nullable OutputStream out;
+
+        Writer(Range range, Request request) {
+            this.range = range;
+            this.request = request;
+            this.left = range.limit();
+        }
+
+        void write(LogWatch.Follower follower) throws IOException, InterruptedException {
+            LogPosition position = range.start().read(log, VALUES_A_READ, BYTES_A_READ, this);
+            String end = null;
+            while (left > 0 && position.instance() <= range.to() && end == null) {
+                if (position.instance() <= log.last()) {
+                    LogWatch.letOthersRead();
+                } else {
+                    out().flush();
+                    LogPosition more =
+                            follower.await(position, log.paused() == null ? IDLE_NANOS : Subscriber.PAUSED_NANOS);
+                    end = ended(follower);
+                    String paused = log.paused();
+                    if (more == null && end == null && paused != null) {
+                        writeProblem(new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused));
+                        return;
+                    }
+                    if (more == null && end == null) {
+                        out().write('\n');
+                    }
+                    position = more == null ? position : more;
+                }
+                try {
+                    position = log.read(position, VALUES_A_READ, BYTES_A_READ, range.start().selection(), this);
+                } catch (PositionGoneException e) {
+                    writeProblem(ReadProblems.gone(e));
+                    return;
+                } catch (RecordDamagedException e) {
+                    writeProblem(ReadProblems.damaged(e));
+                    return;
+                }
+            }
+            if (end != null) {
+                writeProblem(ProblemException.unavailable(ProblemType.STOPPED, end));
+            }
+            out().flush();
+        }
+
+        private @Nullable String ended(LogWatch.Follower follower) {
+            String stopped = log.stopped();
+            return stopped != null ? stopped : follower.isReleased() ? "this learner stops" : null;
+        }
+
+        private OutputStream out() throws IOException {
+            OutputStream opened = out;
+            if (opened == null) {
+                opened = request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
+                out = opened;
+            }
+            return opened;
+        }
+
+        @Override
+        protected boolean wants(long instance, SessionId session) {
+            return (left > 0 || isInAppend) && instance <= range.to()
+                    && (range.client() == null || range.client().equals(session));
+        }
+
+        @Override
+        protected String logId() {
+            return log.logId().toString();
+        }
+
+        @Override
+        protected void take(DeliveredValue value, boolean hasMore) {
+            // A filter may have left out the rest of an append, so the next value need not belong to it.
+            DeliveredValue before = taken;
+            if (left <= 0 && (before == null || before.number() != value.number()
+                    || !before.session().equals(value.session()))) {
+                isInAppend = false;
+                return;
+            }
+            taken = value;
+            left--;
+            isInAppend = hasMore;
+            try {
+                String line = json.write(value);
+                OutputStream to = out();
+                to.write(line.getBytes(StandardCharsets.UTF_8));
+                to.write('\n');
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private void writeProblem(ProblemException problem) throws IOException {
+            OutputStream to = out();
+            to.write("{\"problem\":".getBytes(StandardCharsets.UTF_8));
+            to.write(JsonMapper.shared().writeValueAsBytes(problem.members()));
+            to.write("}\n".getBytes(StandardCharsets.UTF_8));
+            to.flush();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.synod.node.api;
+
+import io.synod.learner.log.DeliveredLog;
+import io.synod.node.http.Handler;
+import io.synod.node.http.Request;
+import io.synod.node.reading.PageRooms;
+import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.Subscribers;
+import io.synod.node.reading.ValuePages;
+import java.io.IOException;
+
+/** Answers {@link ReadApi#VALUES} with a page, or with lines if the caller accepts NDJSON. */
+public final class ValueReads implements Handler {
+
+    private final DeliveredLog log;
+    private final ValuePages pages;
+    private final PageRooms rooms;
+    private final ValueLines lines;
+
+    public ValueReads(DeliveredLog log, Subscribers subscribers, PageRooms rooms) {
+        this.log = log;
+        this.pages = new ValuePages(log, subscribers.watch());
+        this.rooms = rooms;
+        this.lines = new ValueLines(log, subscribers);
+    }
+
+    @Override
+    public void answer(Request request) throws IOException, InterruptedException {
+        String accept = request.exchange().requestHeader("Accept");
+        if (accept != null && accept.contains(ValueLines.MEDIA_TYPE)) {
+            ValueLines.Range range = ValueLines.Range.of(
+                    new ReadParameters(request.query(), "from", "stream", "to", "limit", "follow", "client", "log"),
+                    log);
+            ReadProblems.requireSameLog(log, range.logId(), range.start().position());
+            lines.write(range, request);
+            return;
+        }
+        ValuePages.Room room = rooms.newRoom();
+        try {
+            request.largeJson(pages.page(request.query(), room));
+        } finally {
+            room.leave();
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.synod.node.http;
+
+import io.synod.learner.log.PositionGoneException;
+import io.synod.learner.storage.RecordDamagedException;
+import io.synod.logging.Logger;
+import io.synod.node.access.AuditTrail;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.ReadProblems;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Takes each request of a server through the same steps: it finds the entry, asks the guard, bounds the body, runs the
+ * handler, answers a refusal as a problem (RFC 9457), and writes the audit log. Thread-safe.
+ */
+public final class CallServer {
+
+    /** The largest body of a request, in bytes, unless the entry leaves the bound to its handler. */
+    public static final int BODY_BYTES_MAX = 64 << 10;
+
+    private static final Logger log = Logger.of(CallServer.class);
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    private final CallTable table;
+    private final Guard guard;
+    private final Map<Call, Handler> handlers = new HashMap<>();
+    private final AuditTrail audit = new AuditTrail(System::nanoTime);
+
+    /**
+     * @param bindings the calls that have a handler here. Other requests are {@linkplain Exchange#passOn passed on}
+     * @throws IllegalArgumentException if a call has two handlers, or is not in the table
+     */
+    public CallServer(CallTable table, Guard guard, List<Binding> bindings) {
+        this.table = table;
+        this.guard = guard;
+        for (Binding binding : bindings) {
+            if (!table.calls().contains(binding.call()) || handlers.put(binding.call(), binding.handler()) != null) {
+                throw new IllegalArgumentException(binding.call() + " needs one entry and one handler");
+            }
+        }
+    }
+
+    /** Returns the calls that have a handler here. */
+    public List<Call> calls() {
+        return table.calls().stream().filter(handlers::containsKey).toList();
+    }
+
+    /**
+     * Answers a request on the calling thread.
+     *
+     * @throws IOException if the answer breaks off after it has begun. The server must then close the connection, so
+     *     that the caller does not take the answer for whole
+     */
+    public void serve(Exchange exchange) throws IOException {
+        long begunNanos = System.nanoTime();
+        Call call = table.find(exchange.method(), exchange.path());
+        Request request = new Request(exchange, call);
+        protect(exchange);
+        try {
+            guard.requireOwnSite(request);
+            // A preflight carries no token, and a page can read a refusal of its token only with the headers of CORS.
+            if (exchange.answersPreflight()) {
+                return;
+            }
+            guard.requireRight(request);
+            if (call == null || !call.boundsOwnBody()) {
+                requireSmallBody(request);
+            }
+        } catch (ProblemException e) {
+            refuseAndAudit(request, e);
+            return;
+        }
+        int status = HttpURLConnection.HTTP_INTERNAL_ERROR;
+        try {
+            answer(request);
+            status = exchange.status();
+        } finally {
+            if (call == null ? !Call.reads(exchange.method()) : call.isAudited()) {
+                audit.call(told(request), request.audited(), status,
+                        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
+            }
+        }
+    }
+
+    /** Answers a request that the server could not read. */
+    public void refuse(Exchange exchange, ProblemException refusal) throws IOException {
+        protect(exchange);
+        refuseAndAudit(new Request(exchange, null), refusal);
+    }
+
+    /** Tells browsers what not to do with the answer. */
+    private static void protect(Exchange exchange) {
+        exchange.setHeader("X-Content-Type-Options", "nosniff");
+        exchange.setHeader("Referrer-Policy", "no-referrer");
+        exchange.setHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+        exchange.setHeader("X-Frame-Options", "DENY");
+        exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+        exchange.setHeader("Cache-Control", "no-store");
+    }
+
+    private static void requireSmallBody(Request request) throws IOException {
+        Exchange exchange = request.exchange();
+        long bytes = exchange.requestBytes();
+        if (bytes == Exchange.UNKNOWN_LENGTH && exchange.requestHeader("Transfer-Encoding") != null) {
+            bytes = request.bufferBody(BODY_BYTES_MAX + 1);
+        }
+        if (bytes > BODY_BYTES_MAX) {
+            throw ProblemException.badRequest("the body must have at most " + BODY_BYTES_MAX + " bytes");
+        }
+    }
+
+    private void answer(Request request) throws IOException {
+        Exchange exchange = request.exchange();
+        ProblemException refusal;
+        try {
+            route(request);
+            return;
+        } catch (ProblemException e) {
+            refusal = e;
+        } catch (PositionGoneException e) {
+            refusal = ReadProblems.gone(e);
+        } catch (RecordDamagedException e) {
+            refusal = ReadProblems.damaged(e);
+        } catch (InterruptedException e) {
+            refusal = ProblemException.unavailable(ProblemType.UNAVAILABLE, "this node is stopping");
+        } catch (IOException e) {
+            if (exchange.status() != 0) {
+                throw e;
+            }
+            refusal = request.bodyBrokeOff() ? ProblemException.badRequest("the body breaks off") : failed(request, e);
+        } catch (RuntimeException e) {
+            refusal = failed(request, e);
+        }
+        if (exchange.status() != 0) {
+            throw new IOException("the answer breaks off", refusal);
+        }
+        write(request, refusal);
+    }
+
+    private static ProblemException failed(Request request, Exception failure) {
+        log.warn("{} {} has failed", request.exchange().method(), request.rawPath(), failure);
+        return new ProblemException(HttpURLConnection.HTTP_INTERNAL_ERROR, ProblemType.HTTP_500,
+                "the call has failed; the node's log has the details");
+    }
+
+    private void route(Request request) throws IOException, InterruptedException {
+        Exchange exchange = request.exchange();
+        Call call = request.call();
+        boolean asksForMethods = exchange.method().equals("OPTIONS");
+        Handler handler = call == null || asksForMethods ? null : handlers.get(call);
+        if (call != null && handler != null) {
+            if (call.frames() != null && !Guard.asksForWebSocket(exchange)) {
+                throw ProblemException.badRequest("Upgrade is '" + exchange.requestHeader("Upgrade")
+                        + "'; must be websocket. /api/values reads and submits without one");
+            }
+            handler.answer(request);
+            return;
+        }
+        List<String> methods = handlers.keySet().stream().filter(other -> other.hasPath(exchange.path()))
+                .map(Call::method).distinct().sorted().toList();
+        // An embedded member says why it lacks a call, even if it has another method of the same path.
+        if (methods.isEmpty() || (call != null && call.whyNotEmbedded() != null && !asksForMethods)) {
+            request.passOn();
+        } else if (asksForMethods) {
+            exchange.setHeader("Allow", String.join(", ", methods).replace("GET", "GET, HEAD") + ", OPTIONS");
+            request.empty(HttpURLConnection.HTTP_OK);
+        } else {
+            exchange.setHeader("Allow", String.join(", ", methods));
+            throw new ProblemException(HttpURLConnection.HTTP_BAD_METHOD, ProblemType.METHOD_NOT_ALLOWED,
+                    "there is no " + exchange.method() + " of " + Request.shortened(request.rawPath()) + " here; use "
+                            + String.join(" or ", methods));
+        }
+    }
+
+    private void refuseAndAudit(Request request, ProblemException refusal) throws IOException {
+        audit.refused(told(request), refusal.status());
+        write(request, refusal);
+    }
+
+    private static void write(Request request, ProblemException refusal) throws IOException {
+        if (refusal.status() == TOO_MANY_REQUESTS) {
+            request.exchange().setHeader("Retry-After", "1");
+        }
+        Map<String, @Nullable Object> members = refusal.members();
+        members.put("instance", request.rawPath());
+        byte[] json = JsonMapper.shared().writeValueAsBytes(members);
+        request.begin(refusal.status(), "application/problem+json", json.length).write(json);
+    }
+
+    private static AuditTrail.Request told(Request request) {
+        return new AuditTrail.Request(request.caller(), request.exchange().source(), request.exchange().method(),
+                request.rawPath());
+    }
+}

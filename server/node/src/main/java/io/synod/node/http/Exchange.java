@@ -1,0 +1,75 @@
+package io.synod.node.http;
+
+import io.synod.learner.peer.PeerExchange;
+import io.synod.node.problem.ProblemException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.util.List;
+
+/** One request and its answer. Each HTTP server implements it for {@link CallServer}. One thread uses it. */
+public interface Exchange extends PeerExchange {
+
+    /** The length of a body that is not known before the body ends. */
+    long UNKNOWN_LENGTH = -1;
+
+    String method();
+
+    /** Returns the decoded path, without the query. */
+    String path();
+
+    /** Returns the caller's IP address. */
+    String source();
+
+    /** Returns the name by which the request calls this host, without a port. */
+    String host();
+
+    /** Returns each value of a header of the request. */
+    List<String> requestHeaders(String name);
+
+    /** Returns the length in bytes that the request announces for its body, or {@link #UNKNOWN_LENGTH}. */
+    long requestBytes();
+
+    InputStream requestBody() throws IOException;
+
+    /**
+     * Begins the answer, and returns the stream for its body. The server ends the answer.
+     *
+     * @param length of the body in bytes, or {@link #UNKNOWN_LENGTH}
+     */
+    OutputStream begin(int status, long length) throws IOException;
+
+    @Override
+    default OutputStream body() throws IOException {
+        return begin(HttpURLConnection.HTTP_OK, UNKNOWN_LENGTH);
+    }
+
+    /** Returns the status of the answer; 0 before the answer has begun. */
+    int status();
+
+    /**
+     * Leaves an allowed request to the server itself, which may have pages and endpoints of its own.
+     *
+     * @throws ProblemException if the server has nothing at the request's path
+     */
+    void passOn(Request request) throws IOException;
+
+    /** Returns whether the header {@code Origin} names this very server. Only a server with pages has an origin. */
+    default boolean isOfOwnOrigin() {
+        return false;
+    }
+
+    /**
+     * Adds the headers of CORS, if the server allows pages of other origins. Returns true if the request was a
+     * preflight, which is then answered.
+     *
+     * @throws ProblemException if the page may not make the request
+     */
+    default boolean answersPreflight() throws IOException {
+        return false;
+    }
+
+    /** Shortens the time for which a write waits. The guard asks for this if it admits a caller without a token. */
+    default void distrust() {}
+}

@@ -1,0 +1,223 @@
+package io.synod.node.http;
+
+import io.synod.cluster.HttpRole;
+import io.synod.node.access.Caller;
+import io.synod.node.access.FailedTries;
+import io.synod.node.access.HostNames;
+import io.synod.node.access.Tickets;
+import io.synod.node.access.TokenRegistry;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who may make a call, by the rights in the call's entry. A request without an entry takes the role reader if
+ * it is a read, and otherwise the role operator, so that nothing is open by accident.
+ *
+ * <p>The guard also keeps pages of other sites from using a node through the browser of somebody who reaches the node.
+ * Such a page may change nothing and open no WebSocket. Where no tokens are asked for, the guard refuses host names
+ * that a foreign site could have pointed at this host (DNS rebinding), since that site's pages would count as our own.
+ *
+ * <p>Each check throws {@link ProblemException} to refuse the request. Thread-safe.
+ */
+public final class Guard {
+
+    private static final String SCHEME = "bearer ";
+    private static final String CHALLENGE = "WWW-Authenticate";
+    private static final String REALM = "Bearer realm=\"synod\"";
+    private static final int TOO_MANY_REQUESTS = 429;
+    /** Servers disagree on what these spellings mean, so the guard might judge another path than the one served. */
+    private static final Pattern AMBIGUOUS_PATH =
+            Pattern.compile("//|/\\.\\.?(/|$)|[;\\\\]|%(2e|2f|3b|5c|25|00|0a|0d)", Pattern.CASE_INSENSITIVE);
+
+    private final @Nullable TokenRegistry tokens;
+    /** Whether anyone who reaches the port may make every call. */
+    private final boolean open;
+    /** Whether a call whose answer is sealed takes no token. */
+    private final boolean keySuffices;
+    /** The other origins whose pages are allowed; null if the server answers no pages at all. */
+    private final @Nullable Set<String> origins;
+    private final Set<String> hosts = new HashSet<>();
+    private final Tickets tickets = new Tickets(System::nanoTime);
+    private final FailedTries tries = new FailedTries();
+
+    private Guard(@Nullable TokenRegistry tokens, boolean open, boolean keySuffices, @Nullable Set<String> origins,
+            Collection<String> ownHosts) {
+        this.tokens = tokens;
+        this.open = open;
+        this.keySuffices = keySuffices;
+        this.origins = origins;
+        for (String host : ownHosts) {
+            hosts.add(host.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /**
+     * Makes the guard of a service.
+     *
+     * @param tokens null if anyone may make every call
+     * @param origins the origins, beside the service's own, whose pages may write; their hosts are allowed too
+     * @param ownHosts the names by which the nodes of the cluster are called
+     */
+    public static Guard ofService(@Nullable TokenRegistry tokens, List<String> origins, Collection<String> ownHosts) {
+        return new Guard(tokens, tokens == null, false, Set.copyOf(origins),
+                Stream.concat(origins.stream().map(Guard::hostOf), ownHosts.stream()).toList());
+    }
+
+    /**
+     * Makes the guard of an embedded member, which has no pages and refuses every request from a page.
+     *
+     * @param tokens null if the member knows none
+     * @param open whether anyone may make every call
+     * @param hasKey whether the cluster's key seals the answers to other members
+     * @param ownHosts the names by which the members are called
+     */
+    public static Guard ofEmbedded(@Nullable TokenRegistry tokens, boolean open, boolean hasKey,
+            Collection<String> ownHosts) {
+        return new Guard(tokens, open, hasKey, null, ownHosts);
+    }
+
+    private static String hostOf(String origin) {
+        try {
+            return Objects.requireNonNullElse(URI.create(origin).getHost(), "");
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+    }
+
+    /** Returns the tickets that this guard takes. */
+    public Tickets tickets() {
+        return tickets;
+    }
+
+    /** Refuses a request that a foreign page may have made. */
+    void requireOwnSite(Request request) {
+        Exchange exchange = request.exchange();
+        if (open && !HostNames.isNobodyElses(exchange.host())
+                && !hosts.contains(exchange.host().toLowerCase(Locale.ROOT))) {
+            throw forbidden(ProblemType.FOREIGN_HOST, "this " + (origins == null ? "member" : "service")
+                    + " is not called '" + exchange.host() + "': call it by localhost, by an IP address, by a name"
+                    + " without a dot or by its name in the list of members. "
+                    + (origins == null ? "With tokens"
+                            : "The hosts in paxos.learner.allowed-origins are allowed too,"
+                                    + " and with paxos.security.tokens")
+                    + " any host name is allowed");
+        }
+        String origin = exchange.requestHeader("Origin");
+        String site = exchange.requestHeader("Sec-Fetch-Site");
+        boolean isOfPage = origin != null || (site != null && !site.equals("none"));
+        if (!isOfPage) {
+            return;
+        }
+        if (origins == null) {
+            throw forbidden(ProblemType.FOREIGN_ORIGIN, "an embedded member answers no pages in a browser");
+        }
+        boolean reads = Call.reads(exchange.method());
+        if (reads && (origin == null || !isWebSocket(request))) {
+            return;
+        }
+        if (origin == null ? !"same-origin".equals(site) : !origins.contains(origin) && !exchange.isOfOwnOrigin()) {
+            throw forbidden(ProblemType.FOREIGN_ORIGIN,
+                    "pages of " + Objects.requireNonNullElse(origin, "another origin")
+                            + (reads ? " may open no WebSocket" : " may change nothing")
+                            + " here; paxos.learner.allowed-origins allows them");
+        }
+    }
+
+    private static boolean isWebSocket(Request request) {
+        Call call = request.call();
+        return call != null && call.frames() != null;
+    }
+
+    /** Notes in a request who made it, and refuses the request unless that caller has the role that it takes. */
+    void requireRight(Request request) {
+        if (open) {
+            return;
+        }
+        Exchange exchange = request.exchange();
+        if (AMBIGUOUS_PATH.matcher(request.rawPath()).find()) {
+            throw ProblemException.badRequest("the request was rejected: a path must have no empty segment, no '.' or"
+                    + " '..', no semicolon or backslash, and no encoded dot, slash, percent sign or line break");
+        }
+        Caller caller = tokens == null ? null : identify(request, tokens);
+        request.madeBy(caller);
+        Call call = request.call();
+        HttpRole needed = call == null ? Call.usualRight(exchange.method()) : call.rightFor(request);
+        if (needed == null || (caller != null && caller.role().includes(needed))) {
+            return;
+        }
+        if (caller == null && keySuffices && call != null && call.isSealed()) {
+            // A learner serves few transfers at a time, and this caller may be anyone.
+            exchange.distrust();
+            return;
+        }
+        String takes = exchange.method() + " " + exchange.path() + " takes ";
+        if (caller == null) {
+            exchange.setHeader(CHALLENGE, REALM);
+            throw new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.NO_TOKEN,
+                    takes + "a token of the role " + needed.label()
+                            + (tokens == null ? ", and this member knows none: tokensFile(...) names them"
+                                    : ", as 'Authorization: Bearer TOKEN'"));
+        }
+        exchange.setHeader(CHALLENGE, REALM + ", error=\"insufficient_scope\", scope=\"" + needed.label() + "\"");
+        throw forbidden(ProblemType.ROLE_TOO_SMALL, takes + "the role " + needed.label() + ", and the token of "
+                + caller.name() + " has the role " + caller.role().label());
+    }
+
+    /**
+     * Returns whose token or ticket a request shows; null if it shows neither. A wrong token is refused even where
+     * none is needed. A right token is taken whatever others have tried from the same address, which may be a proxy's.
+     */
+    private @Nullable Caller identify(Request request, TokenRegistry known) {
+        Exchange exchange = request.exchange();
+        String header = exchange.requestHeader("Authorization");
+        Caller caller;
+        if (header != null) {
+            caller = header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+                    ? known.find(header.substring(SCHEME.length()).strip()) : null;
+        } else {
+            String[] ticket = isWebSocket(request) && asksForWebSocket(exchange) ? request.query().get("ticket") : null;
+            if (ticket == null) {
+                return null;
+            }
+            caller = tickets.redeem(ticket[0]);
+        }
+        if (caller == null) {
+            throw wrongToken(exchange, header == null);
+        }
+        return caller;
+    }
+
+    static boolean asksForWebSocket(Exchange exchange) {
+        return "websocket".equalsIgnoreCase(exchange.requestHeader("Upgrade"));
+    }
+
+    private ProblemException wrongToken(Exchange exchange, boolean isTicket) {
+        if (!tries.mayTry(exchange.source(), System.nanoTime())) {
+            return new ProblemException(TOO_MANY_REQUESTS, ProblemType.TOO_MANY_TRIES,
+                    "too many wrong tokens came from your address, and this token is wrong too: wait for a second");
+        }
+        tries.failed(exchange.source(), System.nanoTime());
+        exchange.setHeader(CHALLENGE, REALM + ", error=\"invalid_token\"");
+        return isTicket
+                ? new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.WRONG_TICKET,
+                        "the ticket is not known here, was used already, or is older than " + Tickets.SECONDS
+                                + " s; POST /api/tickets gives another")
+                : new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.WRONG_TOKEN,
+                        "the token is not known here; it must be one of paxos.security.tokens, as 'Bearer TOKEN'");
+    }
+
+    private static ProblemException forbidden(ProblemType type, String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_FORBIDDEN, type, detail);
+    }
+}

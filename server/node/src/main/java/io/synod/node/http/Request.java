@@ -1,0 +1,335 @@
+package io.synod.node.http;
+
+import io.synod.node.access.Caller;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a handler sees of a request, and how it answers. A handler can read only the parameters that its entry
+ * declares. Methods that read a parameter throw {@link ProblemException} if the value is wrong. One thread uses it.
+ */
+public final class Request {
+
+    private static final String ACTUATOR_JSON = "application/vnd.spring-boot.actuator.";
+    private static final int SHOWN_CHARS_MAX = 120;
+
+    private final Exchange exchange;
+    private final @Nullable Call call;
+    private @Nullable Caller caller;
+    private @Nullable Map<String, String[]> query;
+    private @Nullable InputStream body;
+    private @Nullable JsonNode members;
+    private boolean bodyBrokeOff;
+    private @Nullable String audited;
+
+    Request(Exchange exchange, @Nullable Call call) {
+        this.exchange = exchange;
+        this.call = call;
+    }
+
+    public Exchange exchange() {
+        return exchange;
+    }
+
+    /** Returns the request's entry; null if the table has none. */
+    public @Nullable Call call() {
+        return call;
+    }
+
+    /** Returns whose token or ticket the request shows; null if it shows none, or no tokens are in force. */
+    public @Nullable Caller caller() {
+        return caller;
+    }
+
+    void madeBy(@Nullable Caller known) {
+        caller = known;
+    }
+
+    /** Says in the audit log what is asked for, such as {@code instance=100}. */
+    public void audit(String what) {
+        audited = what;
+    }
+
+    @Nullable
+    String audited() {
+        return audited;
+    }
+
+    /** Returns the path as it was sent. */
+    public String rawPath() {
+        String target = exchange.target();
+        int mark = target.indexOf('?');
+        return mark < 0 ? target : target.substring(0, mark);
+    }
+
+    /** Returns the query as it was sent; null if there is none. */
+    public @Nullable String rawQuery() {
+        String target = exchange.target();
+        int mark = target.indexOf('?');
+        return mark < 0 ? null : target.substring(mark + 1);
+    }
+
+    /** Returns the decoded values of each name in the query, for a handler that judges the whole query. */
+    public Map<String, String[]> query() {
+        if (query == null) {
+            query = parse(Objects.requireNonNullElse(rawQuery(), ""));
+        }
+        return query;
+    }
+
+    private static Map<String, String[]> parse(String raw) {
+        Map<String, List<String>> given = new LinkedHashMap<>();
+        for (String pair : raw.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (!pair.isEmpty()) {
+                given.computeIfAbsent(decode(parts[0]), name -> new ArrayList<>())
+                        .add(parts.length == 1 ? "" : decode(parts[1]));
+            }
+        }
+        Map<String, String[]> parsed = new LinkedHashMap<>();
+        given.forEach((name, values) -> parsed.put(name, values.toArray(String[]::new)));
+        return parsed;
+    }
+
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(
+                    "the request cannot be read; path and query must be encoded as in RFC 3986, such as from=42%3A7");
+        }
+    }
+
+    /**
+     * Returns the value of a parameter; null if an optional parameter is not given.
+     *
+     * @throws IllegalStateException if the entry does not declare the parameter
+     */
+    public @Nullable String find(String name) throws IOException {
+        Call entry = Objects.requireNonNull(call);
+        Parameter parameter = entry.parameters().stream().filter(one -> one.name().equals(name)).findAny()
+                .orElseThrow(() -> new IllegalStateException(entry + " declares no parameter " + name));
+        String value = switch (parameter.in()) {
+            case PATH -> exchange.path().substring(entry.prefix().length());
+            case QUERY -> inQuery(name);
+            case HEADER -> inHeaders(name);
+            case BODY -> inBody(name);
+        };
+        if (value == null && parameter.isRequired()) {
+            throw ProblemException.badRequest("the parameter " + name + " is missing");
+        }
+        return value;
+    }
+
+    /** Returns the value of a parameter; an empty text if an optional parameter is not given. */
+    public String text(String name) throws IOException {
+        return Objects.requireNonNullElse(find(name), "");
+    }
+
+    /** Returns a whole number of 64 bits; 0 if an optional parameter is not given or empty. */
+    public long number(String name) throws IOException {
+        String text = text(name);
+        try {
+            return text.isEmpty() ? 0 : Long.parseLong(text.strip());
+        } catch (NumberFormatException e) {
+            throw wrong(name, text, "a whole number");
+        }
+    }
+
+    /** Returns a whole number of 32 bits; null if an optional parameter is not given or empty. */
+    public @Nullable Integer integer(String name) throws IOException {
+        String text = text(name);
+        try {
+            return text.isEmpty() ? null : Integer.valueOf(text.strip());
+        } catch (NumberFormatException e) {
+            throw wrong(name, text, "a whole number");
+        }
+    }
+
+    /** Returns a yes or no. A name that stands in the query without a value means yes. */
+    public boolean flag(String name) throws IOException {
+        String text = Objects.requireNonNullElse(find(name), "false");
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "1" -> true;
+            case "false", "no", "off", "0" -> false;
+            case "" -> query().containsKey(name);
+            default -> throw wrong(name, text, "true or false");
+        };
+    }
+
+    private static ProblemException wrong(String name, String value, String allowed) {
+        return ProblemException.badRequest(name + " is '" + shortened(value) + "'; must be " + allowed);
+    }
+
+    /** Bounds what a problem repeats of a request. */
+    static String shortened(String text) {
+        return text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "...";
+    }
+
+    private @Nullable String inQuery(String name) {
+        String[] values = query().get(name);
+        if (values != null && values.length > 1) {
+            throw ProblemException
+                    .badRequest("parameter " + name + " is given " + values.length + " times; must be given once");
+        }
+        return values == null ? null : values[0];
+    }
+
+    private @Nullable String inHeaders(String name) {
+        List<String> values = exchange.requestHeaders(name);
+        return values.isEmpty() ? null : String.join(",", values);
+    }
+
+    private @Nullable String inBody(String name) throws IOException {
+        if (members == null) {
+            members = readMembers();
+        }
+        JsonNode value = members.path(name);
+        if (value.isContainer()) {
+            throw ProblemException.badRequest(name + " must be a text or a number");
+        }
+        return value.isMissingNode() || value.isNull() ? inQuery(name) : value.asString();
+    }
+
+    /** A body that is JSON is taken whatever its content type says, because {@code curl -d} calls it a form. */
+    private JsonNode readMembers() throws IOException {
+        String wrong;
+        try {
+            JsonNode read = JsonMapper.shared().readTree(body().readAllBytes());
+            if (read.isObject() || read.isMissingNode()) {
+                return read;
+            }
+            wrong = "the body cannot be read as JSON: it must be a JSON object";
+        } catch (JacksonException e) {
+            wrong = "the body cannot be read as JSON: " + shortened(e.getOriginalMessage());
+        }
+        String type = exchange.requestHeader("Content-Type");
+        throw type == null || type.contains("json") ? ProblemException.badRequest(wrong)
+                : new ProblemException(HttpURLConnection.HTTP_UNSUPPORTED_TYPE, ProblemType.UNSUPPORTED_MEDIA_TYPE,
+                        "Content-Type is '" + shortened(type) + "'; use " + Call.JSON + ", since " + wrong);
+    }
+
+    /** Returns the request's body. */
+    public InputStream body() throws IOException {
+        if (body == null) {
+            body = new FilterInputStream(exchange.requestBody()) {
+                @Override
+                public int read(byte[] bytes, int from, int length) throws IOException {
+                    try {
+                        return in.read(bytes, from, length);
+                    } catch (IOException e) {
+                        bodyBrokeOff = true;
+                        throw e;
+                    }
+                }
+            };
+        }
+        return body;
+    }
+
+    /** Reads up to so many bytes of the body into memory, where {@link #body} finds them, and returns their count. */
+    int bufferBody(int bytesMax) throws IOException {
+        byte[] bytes = body().readNBytes(bytesMax);
+        body = new ByteArrayInputStream(bytes);
+        return bytes.length;
+    }
+
+    /** Returns whether reading the body has failed, which is the caller's fault and not the node's. */
+    boolean bodyBrokeOff() {
+        return bodyBrokeOff;
+    }
+
+    /** Returns whether the caller wants only the head of the answer. */
+    public boolean isHead() {
+        return exchange.method().equals("HEAD");
+    }
+
+    /** Answers 200 with the JSON of a record. */
+    public void json(Object answer) throws IOException {
+        json(HttpURLConnection.HTTP_OK, JsonMapper.shared().writeValueAsBytes(answer));
+    }
+
+    /** Answers with JSON that is already written. With its length known, a short answer is one packet. */
+    public void json(int status, byte[] json) throws IOException {
+        begin(status, jsonType(), json.length).write(json);
+    }
+
+    /** Answers 200 with the JSON of a large record, which is written in parts and never lies in memory as a whole. */
+    public void largeJson(Object answer) throws IOException {
+        try {
+            JsonMapper.shared().writeValue(begin(HttpURLConnection.HTTP_OK, jsonType(), Exchange.UNKNOWN_LENGTH),
+                    answer);
+        } catch (JacksonException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+        }
+    }
+
+    /**
+     * Returns the media type for an answer in JSON. Only a read is refused for its {@code Accept}, because any other
+     * call has taken effect by now.
+     */
+    private String jsonType() {
+        String accept = Call.reads(exchange.method()) || exchange.path().startsWith("/actuator/")
+                ? inHeaders("Accept") : null;
+        if (accept == null || accept.isBlank()) {
+            return Call.JSON;
+        }
+        for (String range : accept.toLowerCase(Locale.ROOT).split(",", -1)) {
+            String type = range.split(";", -1)[0].strip();
+            if (type.startsWith(ACTUATOR_JSON) && type.endsWith("+json")) {
+                return type;
+            }
+            if (type.endsWith("json") || type.equals("*/*") || type.equals("*") || type.equals("application/*")) {
+                return Call.JSON;
+            }
+        }
+        if (Call.reads(exchange.method())) {
+            throw new ProblemException(HttpURLConnection.HTTP_NOT_ACCEPTABLE, ProblemType.NOT_ACCEPTABLE,
+                    "Accept is '" + shortened(accept) + "'; use " + Call.JSON);
+        }
+        return Call.JSON;
+    }
+
+    /** Answers 200 with bytes. */
+    public void bytes(byte[] answer) throws IOException {
+        begin(HttpURLConnection.HTTP_OK, Call.BYTES, answer.length).write(answer);
+    }
+
+    /** Answers without a body. */
+    public void empty(int status) throws IOException {
+        var unused = exchange.begin(status, 0);
+    }
+
+    /**
+     * Begins an answer, and returns the stream for its body.
+     *
+     * @param length of the body in bytes, or {@link Exchange#UNKNOWN_LENGTH}
+     */
+    public OutputStream begin(int status, String mediaType, long length) throws IOException {
+        exchange.setHeader("Content-Type", mediaType);
+        return exchange.begin(status, length);
+    }
+
+    /** Leaves the answer to the server itself. */
+    public void passOn() throws IOException {
+        exchange.passOn(this);
+    }
+}
