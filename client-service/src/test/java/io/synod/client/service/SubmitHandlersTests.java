@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
@@ -43,7 +44,7 @@ class SubmitHandlersTests {
     private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()),
             List.of(new Binding(SubmitApi.VALUE, handlers::value)));
     private final MockMvcTester mvc = MockMvcTester.create(
-            MockMvcBuilders.standaloneSetup(new Object()).addFilters(new CallFilter(server, List.of())).build());
+            MockMvcBuilders.standaloneSetup(new Object()).addFilters(new CallFilter(server, List.of(), new MockEnvironment())).build());
 
     @Test
     void anyOtherMethodIsToldWhichThereIs() {

@@ -6,6 +6,7 @@ import io.synod.node.http.Binding;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.Guard;
 import java.util.List;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 
@@ -16,6 +17,6 @@ final class MockService {
 
     static MockMvc of(Binding... bindings) {
         CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()), List.of(bindings));
-        return MockMvcBuilders.standaloneSetup(new Object()).addFilters(new CallFilter(server, List.of())).build();
+        return MockMvcBuilders.standaloneSetup(new Object()).addFilters(new CallFilter(server, List.of(), new MockEnvironment())).build();
     }
 }

@@ -182,6 +182,7 @@ class BothServersTests {
             204 | POST /actuator/backup | {"copy":"none","drop":true} | ''
             200 | GET /actuator/backup/store/identity.properties?copy=c | '' | ''
             206 | GET /actuator/backup/store/identity.properties?copy=c | '' | Range: bytes=10-
+            416 | GET /actuator/backup/store/identity.properties?copy=c | '' | Range: bytes=999999-
             404 | GET /actuator/backup/nothing?copy=c | '' | ''
             400 | GET /peer/log | '' | ''
             400 | GET /peer/checkpoint | '' | ''
@@ -205,7 +206,7 @@ class BothServersTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"bytes=2-4,2,5", "bytes=7-,7,0", "bytes=-3,-3,0", "bytes=5-999999,5,0", "bytes=999999-,0,0"})
+    @CsvSource({"bytes=2-4,2,5", "bytes=7-,7,0", "bytes=-3,-3,0", "bytes=5-999999,5,0"})
     void aRangeOfABackupFileIsThatPartOfTheFile(String range, int first, int end) throws Exception {
         String call = "GET /actuator/backup/store/identity.properties?copy=c";
         String whole = send(memberPort, call, "", "").body();
@@ -255,6 +256,11 @@ class BothServersTests {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.fromPublisher(HttpRequest.BodyPublishers.ofString(body))).build(),
                 HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    @Test
+    void anEmptyValueDoesNotDropACopy() throws Exception {
+        assertThat(send(servicePort, "POST /actuator/backup?copy=kept&drop=", "", "").status()).isEqualTo(200);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.synod.http;
 
+import io.synod.node.access.Caller;
 import io.synod.node.http.Request;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
@@ -24,6 +25,13 @@ final class AllowedRequest extends HttpServletRequestWrapper {
     @Override
     public @Nullable Principal getUserPrincipal() {
         return allowed.caller();
+    }
+
+    /** Spring Boot asks this if {@code management.endpoint.health.roles} is set. */
+    @Override
+    public boolean isUserInRole(String role) {
+        Caller caller = allowed.caller();
+        return caller != null && caller.role().label().equals(role.replaceFirst("^ROLE_", ""));
     }
 
     /** A body that came in chunks is in memory by now, because its length had to be checked. */

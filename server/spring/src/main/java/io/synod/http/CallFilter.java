@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.web.cors.CorsConfiguration;
@@ -28,6 +29,7 @@ import org.springframework.web.util.DisconnectedClientHelper;
 public final class CallFilter implements Filter {
 
     private final CallServer server;
+    private final EndpointSettings endpoints;
     private final @Nullable CorsConfiguration allowed;
     private final CorsProcessor cors = new DefaultCorsProcessor() {
         @Override
@@ -36,9 +38,13 @@ public final class CallFilter implements Filter {
         }
     };
 
-    /** @param origins the other origins whose pages may call what is below {@code /api} */
-    public CallFilter(CallServer server, List<String> origins) {
+    /**
+     * @param origins the other origins whose pages may call what is below {@code /api}
+     * @param environment holds Spring Boot's properties of management endpoints
+     */
+    public CallFilter(CallServer server, List<String> origins, Environment environment) {
         this.server = server;
+        this.endpoints = new EndpointSettings(environment);
         this.allowed = origins.isEmpty() ? null : allowing(origins);
     }
 
@@ -63,15 +69,23 @@ public final class CallFilter implements Filter {
         }
     }
 
+    /** Returns the path under which the table of calls knows a requested path. */
+    String tablePath(String requested) {
+        return endpoints.tablePath(requested);
+    }
+
     /** Does what {@link Exchange#answersPreflight} says. */
     boolean answersPreflight(String path, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        if (allowed == null || !path.startsWith("/api/")) {
+        boolean ofApi = path.startsWith("/api/");
+        CorsConfiguration rules = ofApi ? allowed : endpoints.cors(path);
+        if (rules == null) {
             return false;
         }
-        if (!cors.processRequest(allowed, request, response)) {
+        if (!cors.processRequest(rules, request, response)) {
             throw new ProblemException(HttpServletResponse.SC_FORBIDDEN, ProblemType.FOREIGN_ORIGIN,
                     "pages of " + request.getHeader(HttpHeaders.ORIGIN) + " may not do this here;"
-                            + " paxos.learner.allowed-origins allows GET and POST to an origin");
+                            + (ofApi ? " paxos.learner.allowed-origins allows GET and POST to an origin"
+                                    : " management.endpoints.web.cors says what is allowed"));
         }
         return CorsUtils.isPreFlightRequest(request);
     }

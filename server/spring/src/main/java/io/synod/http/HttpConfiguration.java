@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.IncludeExcludeEndpointFilter;
-import org.springframework.boot.actuate.endpoint.EndpointId;
-import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.health.contributor.Health;
@@ -58,8 +55,6 @@ public class HttpConfiguration {
                     + " change log levels (paxos.security.allow-open-http=true)";
 
     private static final int FILTER_ORDER = Ordered.HIGHEST_PRECEDENCE + 100;
-    /** An operator can switch these calls off as endpoints of Spring Boot are switched off. */
-    private static final List<String> ENDPOINTS = List.of("paxos", "rejoin", "members", "trim", "backup", "continue");
 
     @Bean
     HttpAccess httpAccess(Environment environment, PropertyValues properties) {
@@ -98,19 +93,17 @@ public class HttpConfiguration {
         Guard guard = Guard.ofService(access.tokens() ? new TokenRegistry(properties, System::nanoTime) : null,
                 properties.get(ALLOWED_ORIGINS), hosts(properties));
         Served served = new Served(node, report, guard.tickets(), subscribers.getIfAvailable());
-        var exposure = new IncludeExcludeEndpointFilter<>(ExposableWebEndpoint.class, environment,
-                "management.endpoints.web.exposure");
-        List<String> hidden = ENDPOINTS.stream().filter(id -> !exposure.match(EndpointId.of(id)))
-                .map(id -> "/actuator/" + id).toList();
+        EndpointSettings endpoints = new EndpointSettings(environment);
         return new CallServer(table, guard, table.bind(served, own.stream().toList()).stream()
-                .filter(binding -> hidden.stream().noneMatch(binding.call().path()::startsWith)).toList());
+                .filter(binding -> endpoints.permits(binding.call())).toList());
     }
 
     /** A request is judged once, when it comes, and not again when the container forwards it. */
     @Bean
-    FilterRegistrationBean<CallFilter> callFilter(CallServer server, PropertyValues properties) {
+    FilterRegistrationBean<CallFilter> callFilter(CallServer server, PropertyValues properties,
+            Environment environment) {
         FilterRegistrationBean<CallFilter> registration =
-                new FilterRegistrationBean<>(new CallFilter(server, properties.get(ALLOWED_ORIGINS)));
+                new FilterRegistrationBean<>(new CallFilter(server, properties.get(ALLOWED_ORIGINS), environment));
         registration.setOrder(FILTER_ORDER);
         registration.setDispatcherTypes(DispatcherType.REQUEST);
         return registration;

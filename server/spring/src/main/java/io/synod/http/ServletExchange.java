@@ -31,7 +31,7 @@ final class ServletExchange implements Exchange {
         this.chain = chain;
         this.filter = filter;
         String rest = request.getPathInfo();
-        this.path = rest == null ? request.getServletPath() : request.getServletPath() + rest;
+        this.path = filter.tablePath(rest == null ? request.getServletPath() : request.getServletPath() + rest);
     }
 
     @Override

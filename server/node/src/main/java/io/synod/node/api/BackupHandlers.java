@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class BackupHandlers {
 
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
+    private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int BUFFER_BYTES = 64 << 10;
 
     /** The bytes of a file from {@code first} up to {@code end}, which is not included. */
@@ -32,7 +33,8 @@ final class BackupHandlers {
 
     void takeOrDrop(Request request) throws IOException, InterruptedException {
         String copy = request.text("copy");
-        if (request.flag("drop")) {
+        // An unset variable in a script leaves the value empty, and that must not drop a copy.
+        if (!request.text("drop").isEmpty() && request.flag("drop")) {
             backups.release(copy);
             request.empty(HttpURLConnection.HTTP_NO_CONTENT);
         } else {
@@ -51,6 +53,12 @@ final class BackupHandlers {
             Range asked = range(request.text("Range"), size);
             Range range = asked == null ? new Range(0, size) : asked;
             request.exchange().setHeader("Accept-Ranges", "bytes");
+            if (asked != null && asked.first() >= size) {
+                // A caller that resumes a finished download learns from this status that it has the whole file.
+                request.exchange().setHeader("Content-Range", "bytes */" + size);
+                request.empty(RANGE_NOT_SATISFIABLE);
+                return;
+            }
             if (asked != null) {
                 request.exchange().setHeader("Content-Range",
                         "bytes " + range.first() + "-" + (range.end() - 1) + "/" + size);
@@ -62,7 +70,7 @@ final class BackupHandlers {
         }
     }
 
-    /** Returns null unless the header names one range within the file. RFC 9110, 14.2, lets a server ignore others. */
+    /** Returns null unless the header names one range. RFC 9110, 14.2, lets a server ignore others. */
     private static @Nullable Range range(String header, long size) {
         Matcher range = RANGE.matcher(header);
         if (!range.matches() || header.equals("bytes=-")) {
@@ -72,7 +80,7 @@ final class BackupHandlers {
         String to = range.group(2);
         long first = from.isEmpty() ? Math.max(0, size - Long.parseLong(to)) : Long.parseLong(from);
         long end = from.isEmpty() || to.isEmpty() ? size : Math.min(size, Long.parseLong(to) + 1);
-        return first < end ? new Range(first, end) : null;
+        return first < end || first >= size ? new Range(first, end) : null;
     }
 
     private static void copy(InputStream in, OutputStream out, long bytes) throws IOException {

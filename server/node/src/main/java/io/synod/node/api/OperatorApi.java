@@ -171,7 +171,8 @@ public final class OperatorApi {
                     .example("store/identity.properties"))
             .parameter(text(QUERY, "copy", "The name of the copy.").example("nightly"))
             .answer(200, "The file", bytes(Call.BYTES))
-            .parameter(text(HEADER, "Range", "One range of the file, such as bytes=100-, to resume a download."))
+            .parameter(text(HEADER, "Range", "One range of the file, such as bytes=100-, to resume a download."
+                    + " A range that begins after the last byte gets status 416 without a body."))
             .answer(206, "The range of the file", bytes(Call.BYTES))
             .problem(404, "There is no such copy, or it has no such file",
                     "the copy has no such file, or there is no such copy", NOT_FOUND)

@@ -1,0 +1,57 @@
+package io.synod.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.node.api.Api;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
+
+class EndpointSettingsTests {
+
+    private static EndpointSettings with(String property, String value) {
+        return new EndpointSettings(new MockEnvironment().withProperty("management.endpoints.web.exposure.include", "*")
+                .withProperty("management." + property, value));
+    }
+
+    private static boolean permits(EndpointSettings settings, String method, String path) {
+        return settings.permits(Objects.requireNonNull(Api.TABLE.find(method, path)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"endpoint.members.access,unrestricted,true,true", "endpoint.members.access,read-only,true,false",
+            "endpoint.members.access,none,false,false", "endpoint.members.enabled,false,false,false",
+            "endpoint.trim.access,none,true,true", "endpoints.access.default,none,false,false",
+            "endpoints.access.max-permitted,read-only,true,false", "endpoints.enabled-by-default,false,false,false",
+            "endpoints.web.exposure.exclude,members,false,false"})
+    void springBootsPropertiesRestrictAnOperatorsCalls(String property, String value, boolean reads, boolean changes) {
+        EndpointSettings settings = with(property, value);
+
+        assertThat(permits(settings, "GET", "/actuator/members")).isEqualTo(reads);
+        assertThat(permits(settings, "POST", "/actuator/members")).isEqualTo(changes);
+        assertThat(permits(settings, "POST", "/api/values")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"endpoints.web.base-path,/manage,/manage/backup", "endpoints.web.base-path,/,/backup",
+            "endpoints.web.path-mapping.backup,copies,/actuator/copies"})
+    void aMovedEndpointAnswersOnlyAtItsNewPath(String property, String value, String moved) {
+        EndpointSettings settings = with(property, value);
+
+        assertThat(settings.tablePath(moved)).isEqualTo("/actuator/backup");
+        assertThat(settings.tablePath(moved + "/store/a")).isEqualTo("/actuator/backup/store/a");
+        assertThat(Api.TABLE.find("POST", settings.tablePath("/actuator/backup"))).isNull();
+        assertThat(settings.tablePath("/api/values")).isEqualTo("/api/values");
+    }
+
+    @Test
+    void originsThatMayReadEndpointsMayReadNothingElse() {
+        EndpointSettings settings = with("endpoints.web.cors.allowed-origins", "https://example.org");
+
+        assertThat(Objects.requireNonNull(settings.cors("/actuator/paxos")).getAllowedOrigins())
+                .containsExactly("https://example.org");
+        assertThat(settings.cors("/api/values")).isNull();
+    }
+}
