@@ -54,10 +54,15 @@ final class CopyLoop implements LogFeed.Consumer {
         return Thread.currentThread() == thread;
     }
 
-    /** Makes the present read return soon. */
-    void endRead() {
-        closeFeed();
-        LockSupport.unpark(thread);
+    /** Returns an action that makes the present read return soon, and that leaves the reads of later feeds alone. */
+    Runnable endOfRead() {
+        LogFeed present = feed;
+        return () -> {
+            if (present != null) {
+                present.close();
+            }
+            LockSupport.unpark(thread);
+        };
     }
 
     private void closeFeed() {

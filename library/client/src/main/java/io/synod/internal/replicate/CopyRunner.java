@@ -142,11 +142,16 @@ final class CopyRunner {
     private void leave() {
         List<CopyEffect> effects;
         boolean hasDroppedEvents = false;
+        Runnable endOfRead = null;
         try {
             effects = machine.takeEffects();
             for (int i = 0; i < effects.size(); i++) {
                 // Two threads may have events, so only the lock keeps the events in their order.
                 hasDroppedEvents |= effects.get(i) instanceof CopyEffect.Event event && !listeners.offer(event);
+                if (effects.get(i) instanceof CopyEffect.EndRead) {
+                    // Once the lock is given back, the loop may open its next feed, which must stay open.
+                    endOfRead = loop.endOfRead();
+                }
             }
         } finally {
             if (heldState != null) {
@@ -157,6 +162,9 @@ final class CopyRunner {
         }
         for (int i = 0; i < effects.size(); i++) {
             carryOut(effects.get(i));
+        }
+        if (endOfRead != null) {
+            endOfRead.run();
         }
         if (hasDroppedEvents) {
             missed("its listeners are " + Listeners.WAITING_MAX + " events behind");
@@ -199,7 +207,7 @@ final class CopyRunner {
             });
             case CopyEffect.TryActivation unused -> Thread.ofPlatform().name("synod-" + name + "-migration").daemon()
                     .start(() -> tell(CopyMachine::tryActivation));
-            case CopyEffect.EndRead unused -> loop.endRead();
+            case CopyEffect.EndRead unused -> {}
             case CopyEffect.Stopped(Failure why) -> {
                 progress.fail(why);
                 gate.end(why);

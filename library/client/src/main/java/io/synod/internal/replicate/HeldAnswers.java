@@ -31,7 +31,12 @@ final class HeldAnswers {
     }
 
     void hold(long doubted, CopyEffect.Event event) {
-        events.add(new HeldEvent(doubted, event));
+        if (events.size() < Listeners.WAITING_MAX) {
+            events.add(new HeldEvent(doubted, event));
+        } else {
+            out.accept(new CopyEffect.SkipEvents(
+                    Listeners.WAITING_MAX + " events wait until the copy is known to agree with the others"));
+        }
     }
 
     /** Lets out what has waited for an instance at which the copy was found right, or for an earlier instance. */
