@@ -547,6 +547,12 @@
               <searchRegex>,(?&lt;=^ {0,80}case [^"';{}-]{0,1000},)(\S)</searchRegex>
               <replacement>, $1</replacement>
             </replaceRegex>
+            <!-- The formatter wraps code, but leaves comments and strings as they are. -->
+            <forbidRegex>
+              <name>120 columns</name>
+              <searchRegex>(?m)^(?!import ).{121,}$</searchRegex>
+              <lintDetail>The line has more than 120 columns. Wrap its comment or split its string.</lintDetail>
+            </forbidRegex>
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>

@@ -14,8 +14,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Books seats. It keeps nothing: each call reads the streams of its seats, decides, and appends its events on the condition that those streams
- * are unchanged. So any number of processes may sell the same seats. A call may be repeated after an unknown outcome. Thread-safe.
+ * Books seats. It keeps nothing: each call reads the streams of its seats, decides, and appends its events on the
+ * condition that those streams are unchanged. So any number of processes may sell the same seats. A call may be
+ * repeated after an unknown outcome. Thread-safe.
  */
 final class BoxOffice {
 

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A projection: the takings of each show, as the last value of a stream. Each new sum is appended together with the move of a consumer, so
- * every event counts exactly once, however many processes run the projection and whenever they crash. Thread-safe.
+ * A projection: the takings of each show, as the last value of a stream. Each new sum is appended together with the
+ * move of a consumer, so every event counts exactly once, however many processes run the projection and whenever they
+ * crash. Thread-safe.
  */
 final class Takings implements AutoCloseable {
 
@@ -74,7 +75,10 @@ final class Takings implements AutoCloseable {
         };
     }
 
-    /** This needs no condition: whoever appends another sum meanwhile has moved the consumer, and then this append is refused. */
+    /**
+     * This needs no condition: whoever appends another sum meanwhile has moved the consumer, and then this append is
+     * refused.
+     */
     private Append<Event> add(String show, int sold, int cancelled, long cents) {
         Counted before = of(show);
         Counted after = new Counted(before.sold() + sold, before.cancelled() + cancelled, before.cents() + cents);

@@ -6,8 +6,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * {@code synod run}, as help lists it. The script runs the service itself, so that no other process stands between it and who started it;
- * so this one is reached only past the script.
+ * {@code synod run}, as help lists it. The script runs the service itself, so that no other process stands between it
+ * and who started it; so this one is reached only past the script.
  */
 @Command(
         name = "run",

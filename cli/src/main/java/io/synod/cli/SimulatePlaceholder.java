@@ -6,8 +6,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Stands for {@code synod simulate} in the help. The script starts the simulation itself, because the simulation needs other options of
- * the JVM. This class runs only where the word {@code simulate} is not the first argument.
+ * Stands for {@code synod simulate} in the help. The script starts the simulation itself, because the simulation needs
+ * other options of the JVM. This class runs only where the word {@code simulate} is not the first argument.
  */
 @Command(
         name = "simulate",

@@ -51,9 +51,9 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * The top of the command line, {@code synod}. A command is a {@code Callable<Integer>} that answers an {@link ExitStatus}'
- * code, prints results on its spec's {@code commandLine().getOut()} and everything else on {@code getErr()}, and throws
- * {@link CommandFailure} for what a user can understand.
+ * The top of the command line, {@code synod}. A command is a {@code Callable<Integer>} that answers an
+ * {@link ExitStatus}' code, prints results on its spec's {@code commandLine().getOut()} and everything else on
+ * {@code getErr()}, and throws {@link CommandFailure} for what a user can understand.
  */
 @Command(
         name = "synod",
@@ -100,8 +100,8 @@ public final class SynodCommand implements Runnable {
     }
 
     /**
-     * Returns a command line that has what these arguments need. Reading the options of every command, and opening the jar of the
-     * tools, takes time that a single command of this jar need not spend.
+     * Returns a command line that has what these arguments need. Reading the options of every command, and opening the
+     * jar of the tools, takes time that a single command of this jar need not spend.
      */
     static CommandLine commandLineFor(String... args) {
         for (Class<?> command : COMMANDS) {
@@ -190,7 +190,9 @@ public final class SynodCommand implements Runnable {
         command.getSubcommands().values().forEach(SynodCommand::describeExitStatuses);
     }
 
-    /** Every command takes {@code --help} and {@code --version}; one line for both, at the end of each help, is enough. */
+    /**
+     * Every command takes {@code --help} and {@code --version}; one line for both, at the end of each help, is enough.
+     */
     private static void hideStandardOptions(CommandSpec command) {
         for (String name : List.of("--help", "--version")) {
             OptionSpec option = command.findOption(name);

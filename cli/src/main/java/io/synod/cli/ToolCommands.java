@@ -9,15 +9,21 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Commands that a tool adds to the command line from a jar of its own, so that code which harms clusters stays out of this jar. The tool
- * names its implementation in {@code META-INF/services}.
+ * Commands that a tool adds to the command line from a jar of its own, so that code which harms clusters stays out of
+ * this jar. The tool names its implementation in {@code META-INF/services}.
  */
 public interface ToolCommands {
 
-    /** Returns the classes of the commands, in the order of the help. Each class is a command as {@link SynodCommand} describes it. */
+    /**
+     * Returns the classes of the commands, in the order of the help. Each class is a command as {@link SynodCommand}
+     * describes it.
+     */
     List<Class<?>> commands();
 
-    /** Returns the commands of the tools on the class path, and of {@code synod-torture.jar} if that jar lies beside this one. */
+    /**
+     * Returns the commands of the tools on the class path, and of {@code synod-torture.jar} if that jar lies beside
+     * this one.
+     */
     static List<Class<?>> installed() {
         try {
             URI own = URI.create(ToolCommands.class.getProtectionDomain().getCodeSource().getLocation().toString());

@@ -222,7 +222,8 @@ final class LogFormation {
                 if (!deliveredHere && learnersElsewhere.cardinality() > configured.learners().size() / 2) {
                     outForLearners = true;
                     stayOut(by + " has delivered in log " + log + ", this acceptor is of log " + logId
-                            + ": start learners and acceptors with the directories that belong together, and empty none");
+                            + ": start learners and acceptors with the directories that belong together,"
+                            + " and empty none");
                 }
             }
             case FORMING -> {

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 final class MemberSettings {
 
     private static final Pattern OF_MEMBERS = Pattern.compile(
-            "paxos\\.cluster\\.(acceptor|proposer|learner|replica)(s.*|count)|paxos\\.quorum\\.(phase1|phase2|trim|trimmin)"
+            "paxos\\.cluster\\.(acceptor|proposer|learner|replica)(s.*|count)"
+                    + "|paxos\\.quorum\\.(phase1|phase2|trim|trimmin)"
                     + "|synod\\.http\\.(acceptor|proposer|learner|replica).*");
 
     private MemberSettings() {}

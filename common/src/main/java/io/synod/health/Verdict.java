@@ -173,7 +173,8 @@ public record Verdict(Level level, String title, String text) {
                 : "";
         if (now.isQuorumLost()) {
             return start
-                    + " Too many acceptors lost their data: ./synod recover begins a new log from what the learners have.";
+                    + " Too many acceptors lost their data: ./synod recover begins a new log from what the"
+                    + " learners have.";
         }
         return start + those(now, RoleType.ACCEPTOR, ServiceReport::mayRejoin).stream()
                 .map(acceptor -> " ./synod rejoin acceptor " + acceptor.id() + " brings that one back.")

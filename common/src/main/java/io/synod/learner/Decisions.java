@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * (rules S6, S7). This is the part that {@link Learner} and {@link ClientLearner} have in common.
  *
  * <p>{@link AcceptorTracker} registers at the acceptors, {@link VoteWindow} counts their votes, and {@link Repair} asks
- * for missing votes and batches. {@link TrimmedGap} notices when the acceptors cannot supply the next instance. All four
- * work with the membership that decides the next instance, and are replaced when its acceptors change (rule M7).
+ * for missing votes and batches. {@link TrimmedGap} notices when the acceptors cannot supply the next instance. All
+ * four work with the membership that decides the next instance, and are replaced when its acceptors change (rule M7).
  * {@link ReadQuestions} finds out which instance a read must wait for.
  */
 final class Decisions {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Once a phase-1 quorum of voting acceptors has heard no leader for one leader timeout, a proposer waits for a
  * random time and then campaigns. If an acceptor promises a higher ballot during that wait, or the first heartbeat of a
- * new leader arrives, a rival is ahead, and is given one leader timeout. Each preemption doubles the range of the random
- * wait, up to a limit. This backoff lets competing proposers settle on one leader (rule L1).
+ * new leader arrives, a rival is ahead, and is given one leader timeout. Each preemption doubles the range of the
+ * random wait, up to a limit. This backoff lets competing proposers settle on one leader (rule L1).
  */
 final class Election {
 
@@ -61,8 +61,8 @@ final class Election {
     }
 
     /**
-     * Changes to the log that the node has chosen, and forgets the leader of the former log. The highest ballot is kept,
-     * because this proposer must never use one ballot in two logs (rule R3).
+     * Changes to the log that the node has chosen, and forgets the leader of the former log. The highest ballot is
+     * kept, because this proposer must never use one ballot in two logs (rule R3).
      */
     void useLog(LogId log) {
         logId = log;

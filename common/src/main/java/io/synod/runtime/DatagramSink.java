@@ -22,9 +22,9 @@ public interface DatagramSink {
     void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram);
 
     /**
-     * Returns the route to a destination in this process, or null if a datagram to it might leave the process. The route
-     * takes a datagram as {@link #send} does, and never passes it to a socket, so the datagram need not be sealed. Called
-     * on the loop's thread, with the arguments of {@code send}.
+     * Returns the route to a destination in this process, or null if a datagram to it might leave the process. The
+     * route takes a datagram as {@link #send} does, and never passes it to a socket, so the datagram need not be
+     * sealed. Called on the loop's thread, with the arguments of {@code send}.
      */
     default @Nullable Consumer<ByteBuffer> routeInProcess(NodeId to, @Nullable SocketAddress learned) {
         return null;

@@ -41,7 +41,8 @@ public final class IncompatibleNodeException extends RuntimeException {
 
     static IncompatibleNodeException ofEndedLog(LogId ended, Memberships successor) {
         return new IncompatibleNodeException("this node's store is of log " + ended + ", which has ended: log "
-                + successor.logId() + " has taken over. Stop this node for good, or empty its directory and add it to the"
+                + successor.logId() + " has taken over. Stop this node for good, or empty its directory and"
+                + " add it to the"
                 + " members again");
     }
 

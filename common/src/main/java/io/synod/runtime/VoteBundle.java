@@ -28,7 +28,9 @@ final class VoteBundle {
      * milliseconds, because the event loop rounds its waits up to whole milliseconds.
      */
     static final long HELD_NANOS_MAX = 3_999_000;
-    /** A {@linkplain #isLong long bundle} has this many times the instances, and may be held this many times as long. */
+    /**
+     * A {@linkplain #isLong long bundle} has this many times the instances, and may be held this many times as long.
+     */
     private static final int LONG_FACTOR = 2;
     /**
      * The minimum time that a bundle waits for its next vote. If no vote comes in time, the bundle is sent as it is.
@@ -103,8 +105,8 @@ final class VoteBundle {
     /**
      * Returns whether the peer can do with long bundles. The leader cannot, because its pipeline would stall. A learner
      * that is no replica gets ordinary bundles too, because it depends on them alone to serve its subscribers. So
-     * does a replica if its own vote and the leader's are no quorum. The leader's watermark would then also overtake the
-     * held votes, and the replica would ask for them.
+     * does a replica if its own vote and the leader's are no quorum. The leader's watermark would then also overtake
+     * the held votes, and the replica would ask for them.
      */
     private boolean isLong(Accepted vote, int quorum) {
         if (quorum > 2) {

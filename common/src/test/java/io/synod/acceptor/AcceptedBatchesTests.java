@@ -131,7 +131,9 @@ class AcceptedBatchesTests {
         assertThatExceptionOfType(Invariant.Violation.class).isThrownBy(() -> batches.put(accepted(12_049, 1, 0)));
     }
 
-    /** Rule M25: other members take over only when all before them is decided, and some of that may have been refused. */
+    /**
+     * Rule M25: other members take over only when all before them is decided, and some of that may have been refused.
+     */
     @Test
     void beyondItsInstancesFillsGapsBelowAChange() {
         AcceptedBatches batches = inMemory(10, Long.MAX_VALUE / 4);

@@ -293,7 +293,10 @@ class AcceptorLearnersTests {
         assertThat(bench.view().storedInstances()).isEqualTo(3);
     }
 
-    /** S9: a learner that lost something reports less under the next generation, and an older report that comes later changes nothing. */
+    /**
+     * S9: a learner that lost something reports less under the next generation, and an older report that comes later
+     * changes nothing.
+     */
     @Test
     void s9AReportThatIsOvertakenByOneOfTheNextGenerationDoesNotCount() {
         for (long instance = 1; instance <= 9; instance++) {

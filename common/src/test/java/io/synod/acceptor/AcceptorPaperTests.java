@@ -198,7 +198,10 @@ class AcceptorPaperTests {
         assertThat(bench.effects.afterCommit()).isNotEmpty().allMatch(outgoing -> type.isInstance(outgoing.message()));
     }
 
-    /** All runs of three steps out of a prepare or an accept in one of two instances, at four ballots, one of them trimmed. */
+    /**
+     * All runs of three steps out of a prepare or an accept in one of two instances, at four ballots, one of them
+     * trimmed.
+     */
     @Test
     void s3AcceptsAtOrAboveThePromiseRaisesItAndRefusesTrimmedInstances() {
         List<Ballot> ballots = ballots().subList(2, 6);

@@ -204,7 +204,10 @@ class LogFormationTests {
         }
     }
 
-    /** Others believe any node of who belongs to the cluster; one that knows no log believes acceptors alone, which speak when spoken to. */
+    /**
+     * Others believe any node of who belongs to the cluster; one that knows no log believes acceptors alone, which
+     * speak when spoken to.
+     */
     @Test
     void aWipedOneAsksUntilItIsToldOfTheLog() {
         Cluster cluster = new Cluster();
@@ -329,7 +332,9 @@ class LogFormationTests {
                 .contains("empty none");
     }
 
-    /** One after the other of two learners is started on the store of another log; the first has an empty one by then. */
+    /**
+     * One after the other of two learners is started on the store of another log; the first has an empty one by then.
+     */
     @Test
     void aLearnerThatBeginsAnewIsOfNoOtherLogAnyMore() {
         ClusterLayout layout = new ClusterLayout(1, 1, 2, false);
@@ -431,8 +436,8 @@ class LogFormationTests {
     }
 
     /**
-     * Starts, kills, wipes and restarts at random, under loss, duplication and reordering. All that vote agree on the log,
-     * and no acceptor ever votes with two stores.
+     * Starts, kills, wipes and restarts at random, under loss, duplication and reordering. All that vote agree on the
+     * log, and no acceptor ever votes with two stores.
      */
     @Test
     void noTwoVoteInDifferentLogsAndNoneVotesWithTwoStores() {

@@ -22,7 +22,10 @@ class PromisePagesTests {
 
     private static final Ballot BALLOT = new Ballot(1, 0, 5);
 
-    /** Batches of all sizes, gaps, a trim point, any datagram size: pages lost and asked for again end with all there is. */
+    /**
+     * Batches of all sizes, gaps, a trim point, any datagram size: pages lost and asked for again end with all there
+     * is.
+     */
     @Test
     void pagesTogetherTellEverythingAndClaimNoMoreThanTheyTell() {
         for (int seed = 0; seed < 400; seed++) {

@@ -15,7 +15,10 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One test a claim of {@code docs/protocol.md}, "Sessions" and "Clients"; {@link ClientSendingTests} has what is sent again. */
+/**
+ * One test a claim of {@code docs/protocol.md}, "Sessions" and "Clients"; {@link ClientSendingTests} has what is sent
+ * again.
+ */
 class ClientPaperTests {
 
     private final ScriptedCluster cluster = ScriptedCluster.open(SETTINGS);

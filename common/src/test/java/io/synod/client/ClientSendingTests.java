@@ -76,7 +76,9 @@ class ClientSendingTests {
         assertThat(cluster.takeSent()).allSatisfy(again -> assertThat(again.values().firstNumber()).isEqualTo(1));
     }
 
-    /** Those behind it may all have arrived, at least in part, so that they neither count as buffered nor are delivered. */
+    /**
+     * Those behind it may all have arrived, at least in part, so that they neither count as buffered nor are delivered.
+     */
     @Test
     void theOldestRefusedBlockIsSentAgainWhateverIsOnTheWay() {
         ScriptedCluster narrow = ScriptedCluster.open(SETTINGS.withWindow(10, 1 << 20));
@@ -158,7 +160,10 @@ class ClientSendingTests {
         assertThat(cluster.takeOne().to()).isEqualTo(LAYOUT.proposer(0));
     }
 
-    /** In a failover the next leader is often silent until it leads: its first answer is an echo, or it has nobody to forward to. */
+    /**
+     * In a failover the next leader is often silent until it leads: its first answer is an echo, or it has nobody to
+     * forward to.
+     */
     @Test
     void followsANewLeaderThatWasSilentBefore() {
         cluster.beacon(0, 5);

@@ -224,15 +224,22 @@ class ClusterFileTests {
     /** Each of these once made a command talk to another cluster than the file names. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            paxos.cluster.acceptor=127.0.0.1:12700    | paxos.cluster.acceptor (line 1) is not known; did you mean paxos.cluster.acceptors?
-            paxos.clusteracceptors=127.0.0.1:12700    | paxos.clusteracceptors (line 1) is not known; did you mean paxos.cluster.acceptors?
-            cluster.acceptors=127.0.0.1:12700         | line 1: this is no cluster file: it sets nothing that begins with paxos.cluster. or the like
-            synod.trimer=1                            | synod.trimer (line 1) is not known; must be synod.trimmer, synod.token-file
+            paxos.cluster.acceptor=127.0.0.1:12700    | paxos.cluster.acceptor (line 1) is not known; did you mean \
+            paxos.cluster.acceptors?
+            paxos.clusteracceptors=127.0.0.1:12700    | paxos.clusteracceptors (line 1) is not known; did you mean \
+            paxos.cluster.acceptors?
+            cluster.acceptors=127.0.0.1:12700         | line 1: this is no cluster file: it sets nothing that begins \
+            with paxos.cluster. or the like
+            synod.trimer=1                            | synod.trimer (line 1) is not known; must be synod.trimmer, \
+            synod.token-file
             synod.http.lerner-0=127.0.0.1:1           | synod.http.lerner-0 (line 1) is not known; must be synod.trimmer
-            paxos.cluster.acceptors[1]=127.0.0.1:1    | paxos.cluster.acceptors[0] is not set; ids start at 0 and have no gap
-            paxos.cluster.name=${NAME:orders}         | paxos.cluster.name is '${NAME:orders}'; only services fill in ${...}
+            paxos.cluster.acceptors[1]=127.0.0.1:1    | paxos.cluster.acceptors[0] is not set; ids start at 0 and \
+            have no gap
+            paxos.cluster.name=${NAME:orders}         | paxos.cluster.name is '${NAME:orders}'; only services fill in \
+            ${...}
             paxos.cluster.name=                       | paxos.cluster.name is ''; must not be empty
-            paxos.quorum.phase2=9                     | paxos.quorum.phase2 is '9'; must be between 1 and 3, since the cluster has 3 acceptors
+            paxos.quorum.phase2=9                     | paxos.quorum.phase2 is '9'; must be between 1 and 3, since \
+            the cluster has 3 acceptors
             synod.http.learner-0=here                 | synod.http.learner-0 is 'here'; must be host:port
             """)
     void whatWouldBeMisreadIsRefusedWithTheFileAndWhatToDo(String line, String why) {

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of {@code docs/configuration.md} are what {@link PaxosProperties} declares. With {@code -Dsynod.properties.rewrite=true}
- * they are written again.
+ * The tables of {@code docs/configuration.md} are what {@link PaxosProperties} declares. With
+ * {@code -Dsynod.properties.rewrite=true} they are written again.
  */
 class ConfigurationPageTests {
 

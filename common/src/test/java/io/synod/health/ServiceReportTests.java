@@ -9,7 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceReportTests {
 
-    /** An acceptor that is out because learners are of another log names no remedy, and never votes by itself either. */
+    /**
+     * An acceptor that is out because learners are of another log names no remedy, and never votes by itself either.
+     */
     @ParameterizedTest
     @CsvSource({"OUT, NONE, REJOIN, true, true", "OUT, NONE, NONE, true, false", "OUT, ASKING, NONE, false, true",
             "REJOINING, NONE, NONE, false, true", "FORMING, NONE, NONE, false, false",

@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a learner makes of appends in the decided log, and how its snapshots keep streams and consumers (rules T1 to T5, T11, T12). */
+/**
+ * What a learner makes of appends in the decided log, and how its snapshots keep streams and consumers (rules T1 to T5,
+ * T11, T12).
+ */
 class AppendsInTheLogTests {
 
     private static final SessionId SESSION = new SessionId(2, 0);

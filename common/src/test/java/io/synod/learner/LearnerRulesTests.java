@@ -9,7 +9,9 @@ import io.synod.protocol.SessionLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each decision broken on purpose does what the protocol's rules forbid: so it is the decision that upholds the rule. */
+/**
+ * Each decision broken on purpose does what the protocol's rules forbid: so it is the decision that upholds the rule.
+ */
 class LearnerRulesTests {
 
     private static final SessionId SESSION = new SessionId(1, 1);

@@ -5,7 +5,10 @@ import io.synod.protocol.SessionLimits;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Draws batches in which sessions open, close, repeat themselves and each other, run ahead and fall idle, under small limits. */
+/**
+ * Draws batches in which sessions open, close, repeat themselves and each other, run ahead and fall idle, under small
+ * limits.
+ */
 final class RandomLog {
 
     private static final int NONCES = 9;

@@ -101,7 +101,10 @@ class ReadQuestionsTests {
         assertThat(served()).as("an earlier build let it rejoin").containsExactly(read);
     }
 
-    /** Members change while a question is under way: it keeps its number, so late answers to what was asked before come too. */
+    /**
+     * Members change while a question is under way: it keeps its number, so late answers to what was asked before come
+     * too.
+     */
     @Test
     void m12AnswersOfFormerMembersDoNotCount() {
         Membership formed = Membership.configured(1, new ClusterLayout(3, 1, 1, false), Quorums.majority(3), 1)

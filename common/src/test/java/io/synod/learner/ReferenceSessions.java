@@ -56,7 +56,10 @@ final class ReferenceSessions {
         turns.clear();
     }
 
-    /** The values whose turn came in this instance, also those that were not delivered because of their key; without index. */
+    /**
+     * The values whose turn came in this instance, also those that were not delivered because of their key; without
+     * index.
+     */
     List<String> turns() {
         return List.copyOf(turns);
     }

@@ -208,7 +208,8 @@ class RepairTests {
 
     @Test
     void aLearnerTurnsToAPeerIfOnlyASilentAcceptorHasTheDecidedBatch() {
-        LearnerHarness waiting = withoutBatchOfAcceptorZero(new LearnerHarness(LearnerHarness.settings(3, 2).withCatchUp(true)), false);
+        LearnerHarness waiting =
+                withoutBatchOfAcceptorZero(new LearnerHarness(LearnerHarness.settings(3, 2).withCatchUp(true)), false);
 
         assertThat(waiting.outputs(LearnerNotice.PeerNeeded.class)).extracting(LearnerNotice.PeerNeeded::next)
                 .containsExactly(1L);

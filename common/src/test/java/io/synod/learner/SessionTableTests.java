@@ -295,8 +295,8 @@ class SessionTableTests {
                         default -> throw new AssertionError(event);
                     }
                 }
-                // Without the index, which a client's learner knows only at times, and then rightly; and of values with a
-                // key it knows that their turn came.
+                // Without the index, which a client's learner knows only at times, and then rightly; and of values with
+                // a key it knows that their turn came.
                 List<String> allNumbers = reference.turns();
                 for (String text : taken) {
                     assertThat(text.contains("@-1=") ? allNumbers : all)
@@ -311,7 +311,10 @@ class SessionTableTests {
         assertThat(renewals).isGreaterThan(100);
     }
 
-    /** Idle sessions, more than half of the smallest table: with an eighth of it opened each asks once, then all are quiet. */
+    /**
+     * Idle sessions, more than half of the smallest table: with an eighth of it opened each asks once, then all are
+     * quiet.
+     */
     @Test
     void sessionsThatOnlyRenewEachOtherComeToRest() {
         SessionLimits floor = new SessionLimits(16, 10, 1_000_000, 1);

@@ -67,7 +67,9 @@ class TrimRequesterTests {
                 Ballot.NONE, Ballot.NONE, Long.MAX_VALUE, trimPoint, 0, 300, 0, nearlyFull)).pass(MILLIS);
     }
 
-    /** An acceptor that fills up before the distance is reached would accept nothing, and the distance never be reached. */
+    /**
+     * An acceptor that fills up before the distance is reached would accept nothing, and the distance never be reached.
+     */
     @Test
     void anAcceptorThatIsNearlyFullIsTrimmedBeforeItsTimeAndIntoTheSlackIfItMustBe() {
         LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
@@ -168,7 +170,9 @@ class TrimRequesterTests {
         assertThat(harness.sentToAcceptor(1, TrimRequest.class)).hasSize(3);
     }
 
-    /** What was asked is only in an acceptor's memory; without it a trim that waits for a learner would never continue. */
+    /**
+     * What was asked is only in an acceptor's memory; without it a trim that waits for a learner would never continue.
+     */
     @Test
     void anAcceptorThatRestartedIsAskedAgain() {
         LearnerHarness harness = harness(trimming(true, 500, 1L << 30, 100));
@@ -296,7 +300,10 @@ class TrimRequesterTests {
                 .allMatch(request -> request.excluded().isEmpty());
     }
 
-    /** L1: acceptors that restarted measure the silence from then on, so it takes them a while to exclude the learner again. */
+    /**
+     * L1: acceptors that restarted measure the silence from then on, so it takes them a while to exclude the learner
+     * again.
+     */
     @Test
     void acceptorsThatRestartedAreAskedUntilTheyLeaveOutWhomTheyLeftOut() {
         LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));

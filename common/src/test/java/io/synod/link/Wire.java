@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
-/** One direction between two links, in simulated time: datagrams take a millisecond, and those that a test names are lost. */
+/**
+ * One direction between two links, in simulated time: datagrams take a millisecond, and those that a test names are
+ * lost.
+ */
 final class Wire {
 
     static final long MILLIS = 1_000_000;

@@ -20,7 +20,10 @@ class LogClockTests {
     private final LogClock clock = new LogClock();
     private long nowMillis;
 
-    /** Lets three seconds pass in which each acceptor's clock is wrong by so much; returns how wrong the log's time is then. */
+    /**
+     * Lets three seconds pass in which each acceptor's clock is wrong by so much; returns how wrong the log's time is
+     * then.
+     */
     private long errorAfter(long... errors) {
         for (int beacon = 0; beacon < 60; beacon++) {
             nowMillis += 50;

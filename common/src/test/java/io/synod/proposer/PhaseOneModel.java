@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rule S4 over a small domain, enumerated whole: all ways in which three acceptors can have accepted in two instances at two
- * ballots, and all ways in which their pages can come: as one page or two, some of them lost, in order or not; for each
- * size of a phase-1 quorum.
+ * Rule S4 over a small domain, enumerated whole: all ways in which three acceptors can have accepted in two instances
+ * at two ballots, and all ways in which their pages can come: as one page or two, some of them lost, in order or not;
+ * for each size of a phase-1 quorum.
  */
 final class PhaseOneModel {
 
@@ -119,7 +119,9 @@ final class PhaseOneModel {
         return (report == null ? 0 : report.ballot().round()) == highest[instance];
     }
 
-    /** A page that reports an entry of round {@code first} in instance 1 and of round {@code second} in 2; 0 for none. */
+    /**
+     * A page that reports an entry of round {@code first} in instance 1 and of round {@code second} in 2; 0 for none.
+     */
     static PromisePage page(long from, long through, int first, int second) {
         List<AcceptedEntry> entries = new ArrayList<>();
         if (first > 0) {

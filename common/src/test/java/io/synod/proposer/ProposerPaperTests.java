@@ -79,8 +79,8 @@ class ProposerPaperTests {
     }
 
     /**
-     * All ways in which three acceptors can have accepted in two instances at two ballots, and all ways in which their pages
-     * can come: as one page or two, some of them lost, in order or not; for each size of a phase-1 quorum.
+     * All ways in which three acceptors can have accepted in two instances at two ballots, and all ways in which their
+     * pages can come: as one page or two, some of them lost, in order or not; for each size of a phase-1 quorum.
      */
     @Test
     void S4_pagesOfAQuorumMustCoverAnInstanceForEveryCombination() {
@@ -339,7 +339,10 @@ class ProposerPaperTests {
         assertThat(rig.accepts(1)).extracting(Accept::instance).containsExactly(5L, 6L);
     }
 
-    /** One acceptor is away: what a quorum has accepted at the leader's ballot shows to every learner, and the next range goes. */
+    /**
+     * One acceptor is away: what a quorum has accepted at the leader's ballot shows to every learner, and the next
+     * range goes.
+     */
     @Test
     void rangesOfAWishFollowEachOtherAsSoonAsAQuorumHasAccepted() {
         ProposerRig rig = new ProposerRig(three());

@@ -244,7 +244,9 @@ class SubmitTests {
         assertThat(queue.values()).isEqualTo(4);
     }
 
-    /** A value that learners had no room to buffer is decided in vain: only what its client sends again brings it back. */
+    /**
+     * A value that learners had no room to buffer is decided in vain: only what its client sends again brings it back.
+     */
     @Test
     void L1_whatIsSentAgainAfterAWhileIsTakenAgain() {
         SubmitQueue queue =

@@ -144,7 +144,8 @@ class AdmissionTests {
         assertThat(receivedWatermarks()).containsExactly(2L, 3L);
         assertThat(acceptor.role().received.getLast().from()).isEqualTo(new Sender(present.name, 201));
         assertThat(rejected(RejectReason.LEFT_INCARNATION)).isPositive();
-        // A process that was only paused, and continues after another one has taken its id, is not admitted again either.
+        // A process that was only paused, and continues after another one has taken its id, is not admitted again
+        // either.
         cluster.hosts.put(former.name, former);
         for (int i = 0; i < 5; i++) {
             heartbeat(former, 4);

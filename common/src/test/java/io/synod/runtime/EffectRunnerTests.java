@@ -149,7 +149,10 @@ class EffectRunnerTests {
         assertThat(runner().waitingBytes()).isZero();
     }
 
-    /** Whatever the order of rounds and reports: a message leaves once, in order, and never before what was written before it. */
+    /**
+     * Whatever the order of rounds and reports: a message leaves once, in order, and never before what was written
+     * before it.
+     */
     @Test
     void inAnyOrderOfRoundsAndReportsNoMessageOvertakesAWrite() {
         int left = 0;

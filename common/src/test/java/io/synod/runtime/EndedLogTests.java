@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Destroyed acceptors come back from a copy with their old configuration, after another log has continued theirs. They vote in the log that
- * ended, and nobody of the new one may listen.
+ * Destroyed acceptors come back from a copy with their old configuration, after another log has continued theirs. They
+ * vote in the log that ended, and nobody of the new one may listen.
  */
 class EndedLogTests {
 

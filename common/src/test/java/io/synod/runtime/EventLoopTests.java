@@ -242,7 +242,10 @@ class EventLoopTests {
         }
     }
 
-    /** After the datagrams of the round have left; what the report releases, and what was written meanwhile, goes on at once. */
+    /**
+     * After the datagrams of the round have left; what the report releases, and what was written meanwhile, goes on at
+     * once.
+     */
     @Test
     void aStoreMayCommitOnTheLoopsThread() throws Exception {
         stoppedNanos = System.nanoTime(); // or another thread might take over, if this one is held up

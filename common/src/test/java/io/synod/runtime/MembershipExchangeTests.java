@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How nodes learn of the newest membership, and that they act on nothing that rests on one which they do not know (rules M3, M18). */
+/**
+ * How nodes learn of the newest membership, and that they act on nothing that rests on one which they do not know
+ * (rules M3, M18).
+ */
 class MembershipExchangeTests {
 
     private static final ClusterLayout LAYOUT = new ClusterLayout(1, 2, 1, false);
@@ -168,7 +171,9 @@ class MembershipExchangeTests {
         }
     }
 
-    /** An application runs on while the cluster recovers from the loss of a quorum. Changes of members count anew then. */
+    /**
+     * An application runs on while the cluster recovers from the loss of a quorum. Changes of members count anew then.
+     */
     @Test
     void aClientGoesOnWithTheLogThatContinuesItsOwn() {
         Memberships former = formed(Levels.OLDEST, 7);
@@ -317,7 +322,9 @@ class MembershipExchangeTests {
         }
     }
 
-    /** Its lists become those of all with the first change, which a rejoin makes without an operator who names anybody. */
+    /**
+     * Its lists become those of all with the first change, which a rejoin makes without an operator who names anybody.
+     */
     @Test
     void aProposerKeepsTheLearnersAndProposersThatOnlyAcceptorsList() {
         ClusterLayout ofAcceptors = new ClusterLayout(1, 3, 3, false);

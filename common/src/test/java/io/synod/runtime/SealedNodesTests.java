@@ -41,7 +41,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** S11 with keys: a datagram that no member sealed for this node, or that is replayed, changes nothing and is not answered. */
+/**
+ * S11 with keys: a datagram that no member sealed for this node, or that is replayed, changes nothing and is not
+ * answered.
+ */
 class SealedNodesTests {
 
     private static final ClusterLayout LAYOUT = new ClusterLayout(3, 2, 2, false);
@@ -239,7 +242,9 @@ class SealedNodesTests {
         assertThatThrownBy(() -> plain.node.useKeys(KeyRing.of(one))).hasMessageContaining("started without keys");
     }
 
-    /** Deriving a key costs time, which is limited for unknown senders; what known ones send is acted on all the same. */
+    /**
+     * Deriving a key costs time, which is limited for unknown senders; what known ones send is acted on all the same.
+     */
     @Test
     void unknownSendersWithoutAKeyTakeLittleTime() {
         cluster.meet(proposer, acceptor);

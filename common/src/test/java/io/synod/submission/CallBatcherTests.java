@@ -183,7 +183,9 @@ class CallBatcherTests {
         assertThat(broken.ask()).isCompletedWithValue(7);
     }
 
-    /** Each answer is the time at which its question began, which must not be before the one at which it was asked for. */
+    /**
+     * Each answer is the time at which its question began, which must not be before the one at which it was asked for.
+     */
     @Test
     void virtualAndPlatformThreadsThatCallAgainAndAgainGetOutcomesOfTheirOwn() throws Exception {
         AtomicLong clock = new AtomicLong();

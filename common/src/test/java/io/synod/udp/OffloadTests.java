@@ -51,7 +51,9 @@ class OffloadTests {
         return endpoint;
     }
 
-    /** Runs of several lengths, among them one that is too long for a single call, and single datagrams between them. */
+    /**
+     * Runs of several lengths, among them one that is too long for a single call, and single datagrams between them.
+     */
     private static List<ByteBuffer> datagrams() {
         Random random = new Random(1);
         return Stream.of(List.of(100), Collections.nCopies(50, FULL), List.of(700, FULL, FULL, 3, 0),

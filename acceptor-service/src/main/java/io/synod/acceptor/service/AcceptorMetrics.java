@@ -26,19 +26,22 @@ import java.util.stream.Stream;
  * <tr><td>{@code paxos.acceptor.accepts}</td><td>batches accepted</td></tr>
  * <tr><td>{@code paxos.acceptor.preemptions}</td><td>prepares and accepts answered by preempted</td></tr>
  * <tr><td>{@code paxos.acceptor.repeats}</td><td>repeats answered</td></tr>
- * <tr><td>{@code paxos.acceptor.refusals}</td><td>accepts refused for lack of room: in what it may hold, on its disk, or among what waits for the disk</td></tr>
- * <tr><td>{@code paxos.acceptor.dropped}</td><td>messages dropped, by {@code reason}: {@code conflict} (another value at
- *     the same ballot, rule S5), {@code misdirected}, {@code foreign} (of another log), {@code not_voting}, {@code
- *     clients_full}</td></tr>
+ * <tr><td>{@code paxos.acceptor.refusals}</td><td>accepts refused for lack of room: in what it may hold, on its disk,
+ *     or among what waits for the disk</td></tr>
+ * <tr><td>{@code paxos.acceptor.dropped}</td><td>messages dropped, by {@code reason}: {@code conflict} (another value
+ *     at the same ballot, rule S5), {@code misdirected}, {@code foreign} (of another log), {@code not_voting},
+ *     {@code clients_full}</td></tr>
  * <tr><td>{@code paxos.acceptor.voting}</td><td>1 while it votes, 0 otherwise</td></tr>
  * <tr><td>{@code paxos.acceptor.trimmed.instance}</td><td>the trim point</td></tr>
- * <tr><td>{@code paxos.acceptor.trim.asked.instance}</td><td>the highest instance that a learner asked to trim</td></tr>
+ * <tr><td>{@code paxos.acceptor.trim.asked.instance}</td><td>the highest instance that a learner asked to
+ *     trim</td></tr>
  * <tr><td>{@code paxos.acceptor.stored.instances}</td><td>instances stored</td></tr>
  * <tr><td>{@code paxos.acceptor.stored}</td><td>what they take, in bytes</td></tr>
  * <tr><td>{@code paxos.acceptor.disk.used}</td><td>what the files of a durable store take, in bytes</td></tr>
  * <tr><td>{@code paxos.acceptor.disk.free}</td><td>what is left on its disk, in bytes</td></tr>
  * <tr><td>{@code paxos.acceptor.disk.free.min}</td><td>with less left it refuses new instances, in bytes</td></tr>
- * <tr><td>{@code paxos.acceptor.commit}</td><td>how long a group commit takes until it is durable, a histogram</td></tr>
+ * <tr><td>{@code paxos.acceptor.commit}</td><td>how long a group commit takes until it is durable, a
+ *     histogram</td></tr>
  * </table>
  */
 final class AcceptorMetrics implements MeterBinder {

@@ -154,7 +154,8 @@ public final class BackupCommand implements Callable<Integer> {
         Replacement replacement = directory.replacementBy(next);
         if (replacement.loss() == Loss.INSTANCES && !keepFormer) {
             throw new CommandFailure(ExitStatus.REFUSED, target + " is unchanged: " + replacement.words()
-                    + ". If the cluster has lost its data, synod restore brings it back; otherwise name another learner or"
+                    + ". If the cluster has lost its data, synod restore brings it back; otherwise name"
+                    + " another learner or"
                     + " directory, or give --keep-former");
         }
     }

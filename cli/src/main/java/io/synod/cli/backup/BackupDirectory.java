@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   learner/             the backup ({@link Backup})
  *   learner.new/         the next one while it is gathered; its note is written last
  *   learner.old/         the former one while it is replaced
- *   kept-LOG-INSTANCE/   a former one that held what its successor lacks; a directory like this one, which nothing deletes
+ *   kept-LOG-INSTANCE/   a former one that held what its successor lacks; a directory like this one,
+ *                        which nothing deletes
  * </pre>
  */
 final class BackupDirectory {

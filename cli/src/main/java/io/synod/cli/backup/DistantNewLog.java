@@ -192,7 +192,8 @@ final class DistantNewLog {
             if (waitsFor == null) {
                 progress.clear();
                 progress.line(
-                        "A new log knows no addresses from the former one. Give applications and client-services the present cluster file if theirs lacks a member.");
+                        "A new log knows no addresses from the former one. Give applications and client-services the"
+                                + " present cluster file if theirs lacks a member.");
                 return now;
             }
             if (System.nanoTime() - endNanos > 0) {

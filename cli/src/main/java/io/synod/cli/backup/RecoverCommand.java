@@ -139,7 +139,9 @@ public final class RecoverCommand implements Callable<Integer> {
         return new Remains(state, empty, lostLearners, _ -> true);
     }
 
-    /** All acceptors must answer to form a log. A proposer has nothing to lose, and follows the new log when it is back. */
+    /**
+     * All acceptors must answer to form a log. A proposer has nothing to lose, and follows the new log when it is back.
+     */
     private static boolean stays(Sighting member) {
         return member.hasView() || member.node().type() == NodeType.PROPOSER;
     }
@@ -159,7 +161,8 @@ public final class RecoverCommand implements Callable<Integer> {
     private static List<String> leftOut(Roster roster) {
         return roster.members().stream().filter(member -> !stays(member))
                 .map(member -> "left out of the new log, since it does not answer: " + member.node()
-                        + "; it must never start with its data again, or it may continue the former log; synod members add brings another")
+                        + "; it must never start with its data again, or it may continue the former log; synod members"
+                        + " add brings another")
                 .toList();
     }
 

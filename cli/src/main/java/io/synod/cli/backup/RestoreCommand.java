@@ -148,7 +148,8 @@ public final class RestoreCommand implements Callable<Integer> {
             if (!member.hasView()) {
                 throw new CommandFailure(ExitStatus.UNREACHABLE, "nothing was done: " + member.node() + " at "
                         + member.http() + " " + member.answer().problem()
-                        + ". Start it, on an empty directory if need be, or restore into a new cluster of the same name");
+                        + ". Start it, on an empty directory if need be, or restore into a new cluster of"
+                        + " the same name");
             }
         }
         for (ServiceState learner : ClusterState.ofMembers(roster).with(RoleType.LEARNER)) {

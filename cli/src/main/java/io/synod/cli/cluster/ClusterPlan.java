@@ -23,9 +23,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a local cluster consists of. It is kept as {@code cluster.properties} in the data directory, which the services read
- * as configuration: {@code paxos.} properties say who belongs to the cluster and where each is, {@code synod.} properties
- * are the launcher's own.
+ * What a local cluster consists of. It is kept as {@code cluster.properties} in the data directory, which the services
+ * read as configuration: {@code paxos.} properties say who belongs to the cluster and where each is, {@code synod.}
+ * properties are the launcher's own.
  *
  * @param name the cluster's name; datagrams of a cluster of another name are ignored
  * @param acceptors how many acceptors; 0 with replicas
@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param learners how many learners; 0 with replicas
  * @param replicas how many replicas; 0 without
  * @param portOffset what is added to every usual port
- * @param trimmer the id of the only learner (or replica) that asks for trims; {@link #NO_TRIMMER} for none, null for all
+ * @param trimmer the id of the only learner (or replica) that asks for trims; {@link #NO_TRIMMER} for none, null for
+ *     all
  * @param quorums the acceptors' quorums, which services and commands must agree on
  * @param timing the times that they must agree on
  * @param memory whether acceptors and learners remember only in memory
@@ -196,7 +197,8 @@ public record ClusterPlan(String name, int acceptors, int proposers, int learner
     public List<String> toLines() {
         List<String> lines = new ArrayList<>();
         lines.add(
-                "# Written by synod. Its services and commands read this file; a running cluster does not see changes.");
+                "# Written by synod. Its services and commands read this file; a running cluster does not"
+                        + " see changes.");
         lines.add(CLUSTER + "name=" + name);
         for (NodeType type : ServiceName.TYPES) {
             if (type != NodeType.CLIENT && count(type) > 0) {
@@ -259,7 +261,10 @@ public record ClusterPlan(String name, int acceptors, int proposers, int learner
                 free(file));
     }
 
-    /** Returns a sealed and durable plan of some members, with the usual times. As with {@code up}, a lone replica 0 serves clients itself. */
+    /**
+     * Returns a sealed and durable plan of some members, with the usual times. As with {@code up}, a lone replica 0
+     * serves clients itself.
+     */
     public static ClusterPlan of(String name, Set<ServiceName> members, Quorums quorums, int portOffset) {
         ToIntFunction<NodeType> count = type -> members.stream().filter(member -> member.type() == type)
                 .mapToInt(member -> member.id() + 1).max().orElse(0);

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says where the programs of the services are, and which Java runs them. A checkout and an unpacked archive both have one folder
- * {@code lib}, in which the manifest of {@code synod-ROLE.jar} names the role's main class and libraries.
+ * Says where the programs of the services are, and which Java runs them. A checkout and an unpacked archive both have
+ * one folder {@code lib}, in which the manifest of {@code synod-ROLE.jar} names the role's main class and libraries.
  *
  * @param lib the folder of the programs and their libraries
  * @param script the script {@code synod} that started this command

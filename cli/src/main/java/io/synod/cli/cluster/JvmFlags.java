@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM options of the services, stated only in the file {@code service.options}, which says why they are so; the script reads it too.
- * {@code SYNOD_JAVA_OPTS} comes after them and so wins. The class cache ({@link ClassArchive}) remembers what its training run
- * compiled, so both run by the same options.
+ * The JVM options of the services, stated only in the file {@code service.options}, which says why they are so; the
+ * script reads it too. {@code SYNOD_JAVA_OPTS} comes after them and so wins. The class cache ({@link ClassArchive})
+ * remembers what its training run compiled, so both run by the same options.
  */
 final class JvmFlags {
 
@@ -20,7 +20,10 @@ final class JvmFlags {
 
     private static final String HEAP_MAX = "-Xmx512m";
     private static final List<String> SERVICE = read("service.options");
-    /** Processes share the pages of a cache that is not moved to a random address. Where each has a machine, that gains nothing. */
+    /**
+     * Processes share the pages of a cache that is not moved to a random address. Where each has a machine, that gains
+     * nothing.
+     */
     private static final List<String> ON_ONE_MACHINE =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 

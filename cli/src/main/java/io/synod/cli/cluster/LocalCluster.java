@@ -50,8 +50,8 @@ public final class LocalCluster {
     }
 
     /**
-     * Starts a process and notes it, unless another command has started it meanwhile. The process outlives this one, and its log
-     * continues the last one.
+     * Starts a process and notes it, unless another command has started it meanwhile. The process outlives this one,
+     * and its log continues the last one.
      */
     public void start(ServiceName service) throws IOException {
         Path lock = data.startLockFile();
@@ -126,7 +126,9 @@ public final class LocalCluster {
         return command;
     }
 
-    /** What keeps a process alive when the terminal that this one was started from is closed. Both keep the process id. */
+    /**
+     * What keeps a process alive when the terminal that this one was started from is closed. Both keep the process id.
+     */
     private static List<String> detached() {
         for (String tool : List.of("/usr/bin/setsid", "/bin/setsid", "/usr/bin/nohup")) {
             if (Files.isExecutable(Path.of(tool))) {

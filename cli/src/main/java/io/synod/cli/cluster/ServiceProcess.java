@@ -81,7 +81,10 @@ public record ServiceProcess(long pid, String token, Instant startedAt) {
                 && Duration.between(startedAt, start.get()).abs().compareTo(START_TOLERANCE) < 0;
     }
 
-    /** Returns the command line, each word ended by a NUL; empty for a process that has none at the moment; null if the system does not tell. */
+    /**
+     * Returns the command line, each word ended by a NUL; empty for a process that has none at the moment; null if the
+     * system does not tell.
+     */
     private static @Nullable String commandLine(ProcessHandle handle) {
         Path file = Path.of("/proc", String.valueOf(handle.pid()), "cmdline");
         if (Files.isReadable(file)) {

@@ -167,7 +167,8 @@ public final class KeygenCommand implements Callable<Integer> {
         int added = number(RotationStep.idAfter(present.id(), 1));
         if (!RotationStep.isLater(added, present.id())) {
             throw new CommandFailure(ExitStatus.USAGE, "--id is " + added + ", and " + target + " has " + present
-                    + "; a newer key needs a higher id, because the ids tell the steps of a rotation apart: --id must be "
+                    + "; a newer key needs a higher id, because the ids tell the steps of a rotation apart:"
+                    + " --id must be "
                     + RotationStep.laterIds(present.id()));
         }
         return KeyRing.of(present, SealKey.draw(added, new SecureRandom()));

@@ -19,7 +19,9 @@ public final class RotationProgress {
 
     private RotationProgress() {}
 
-    /** Returns a sentence with the step and what to do next; null unless the services have exactly two keys among them. */
+    /**
+     * Returns a sentence with the step and what to do next; null unless the services have exactly two keys among them.
+     */
     public static @Nullable String of(List<Keys> services) {
         List<Integer> ids = services.stream().flatMap(keys -> keys.accepted().stream()).distinct().toList();
         if (ids.size() != 2) {

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.BiConsumer;
 
 /**
- * A client under load: each of its lanes always has a number of values without an outcome. What a round brought to an end is
- * submitted again in the same round, so the whole window is refilled at once and travels together.
+ * A client under load: each of its lanes always has a number of values without an outcome. What a round brought to an
+ * end is submitted again in the same round, so the whole window is refilled at once and travels together.
  */
 public final class ClosedLoopLoad implements Role {
 
@@ -37,8 +37,8 @@ public final class ClosedLoopLoad implements Role {
      * Makes the load.
      *
      * @param outstanding how many values each lane has without an outcome, up to what its window and queue hold
-     * @param values what is submitted; stamped values are done when they {@link #cameBack}, others when the client's own
-     *     learner delivers them
+     * @param values what is submitted; stamped values are done when they {@link #cameBack}, others when the client's
+     *     own learner delivers them
      * @param sessions told of each session that a lane opens, on the loop's thread
      */
     public ClosedLoopLoad(

@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target of {@code synod bench} and {@code synod client}: a client node of this process, which submits by datagrams. Its
- * {@link ClosedLoopLoad} replaces values on the node's own thread; this class only opens, watches and drains it.
+ * The target of {@code synod bench} and {@code synod client}: a client node of this process, which submits by
+ * datagrams. Its {@link ClosedLoopLoad} replaces values on the node's own thread; this class only opens, watches and
+ * drains it.
  */
 final class DatagramTarget implements LoadTarget {
 

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code synod client}: the kclient of Kernel_Paxos, and with {@code -s} its user_app with {@code -c}: it runs until it is
- * stopped and prints statistics each second.
+ * {@code synod client}: the kclient of Kernel_Paxos, and with {@code -s} its user_app with {@code -c}: it runs until it
+ * is stopped and prints statistics each second.
  */
 @Command(
         name = "client",

@@ -11,8 +11,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one closed loop of operations against a {@link LoadTarget}: warms up, measures with a line each second, and lets what is
- * under way end. One thread calls {@link #run}, once; any thread may call the other methods.
+ * Runs one closed loop of operations against a {@link LoadTarget}: warms up, measures with a line each second, and lets
+ * what is under way end. One thread calls {@link #run}, once; any thread may call the other methods.
  */
 public final class LoadGenerator {
 

@@ -38,7 +38,8 @@ public record LoadReport(
     String toLine(long second) {
         return String.format(
                 Locale.ROOT,
-                "%4d s  %,11.0f values/s  %9.2f Mbit/s  latency us  min %,8.0f  mean %,8.0f  p50 %,8.0f  p99 %,8.0f  max %,9.0f",
+                "%4d s  %,11.0f values/s  %9.2f Mbit/s  latency us  min %,8.0f  mean %,8.0f  p50 %,8.0f  p99 %,8.0f"
+                        + "  max %,9.0f",
                 second,
                 valuesPerSecond(),
                 mbps(),

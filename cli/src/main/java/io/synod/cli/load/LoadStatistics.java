@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 
 /**
- * Counts the outcomes of a load as they come. The loop's thread writes them, or the subscription's thread for stamped values, and
- * another thread reads them. Each lane's serials must get their outcomes in order and once; what comes twice, or is skipped, is counted here rather than
- * taken on trust.
+ * Counts the outcomes of a load as they come. The loop's thread writes them, or the subscription's thread for stamped
+ * values, and another thread reads them. Each lane's serials must get their outcomes in order and once; what comes
+ * twice, or is skipped, is counted here rather than taken on trust.
  */
 public final class LoadStatistics {
 

@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a load which of its stamped values a learner has delivered. The learner sends only the values of the load's sessions. */
+/**
+ * Tells a load which of its stamped values a learner has delivered. The learner sends only the values of the load's
+ * sessions.
+ */
 final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
 
     private final @Nullable PeerAddress learner;
@@ -43,7 +46,10 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
         loop = in;
     }
 
-    /** Reads the values of the session that a lane has opened, in place of the lane's former one. The loop's thread calls it. */
+    /**
+     * Reads the values of the session that a lane has opened, in place of the lane's former one. The loop's thread
+     * calls it.
+     */
     void opened(int lane, SessionId session) {
         if (learner == null) {
             return;

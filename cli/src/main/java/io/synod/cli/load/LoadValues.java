@@ -7,8 +7,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The values of a load. Those that come back by another way than they went carry a stamp: the lane, the value's sequence in
- * it from 1, and when it was submitted. Only the loop's thread asks for values.
+ * The values of a load. Those that come back by another way than they went carry a stamp: the lane, the value's
+ * sequence in it from 1, and when it was submitted. Only the loop's thread asks for values.
  */
 public final class LoadValues {
 

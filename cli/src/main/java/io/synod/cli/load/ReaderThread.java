@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the library's {@link LogFeed} of one learner on a thread of its own. The feed makes a lost connection again where it ended.
- * This class decides which ends are final for a command, and gives them their exit statuses.
+ * Runs the library's {@link LogFeed} of one learner on a thread of its own. The feed makes a lost connection again
+ * where it ended. This class decides which ends are final for a command, and gives them their exit statuses.
  */
 public final class ReaderThread implements AutoCloseable {
 

@@ -12,8 +12,8 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a long load does over time, as lines of a CSV file: values so far, latencies since the line before, and memory and
- * file sizes of the processes of the local cluster.
+ * What a long load does over time, as lines of a CSV file: values so far, latencies since the line before, and memory
+ * and file sizes of the processes of the local cluster.
  */
 public final class SoakLog implements AutoCloseable {
 

@@ -160,7 +160,10 @@ final class Demo {
         return index < log.size() ? log.get(index) : "";
     }
 
-    /** Returns what a learner delivers, as {@code instance:index value}, once it has as many values as lines were submitted. */
+    /**
+     * Returns what a learner delivers, as {@code instance:index value}, once it has as many values as lines were
+     * submitted.
+     */
     private List<String> awaitLog(ServiceName learner) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STEP_SECONDS_MAX);
         List<String> log = log(learner);

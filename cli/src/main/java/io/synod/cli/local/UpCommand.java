@@ -64,7 +64,8 @@ public final class UpCommand implements Callable<Integer> {
                 .ifPresent(learner -> progress.line("The console is at " + directory.calls().scheme() + "://"
                         + ClusterPlan.HOST + ":" + plan.httpPort(learner)));
         progress.line(data.hint(plan.memory()
-                ? "Storage is memory: a restarted acceptor stays out until ./synod rejoin, and the log is lost when a majority of"
+                ? "Storage is memory: a restarted acceptor stays out until ./synod rejoin, and the log is lost when a"
+                        + " majority of"
                         + " them ends."
                 : "The acceptors' stores are in " + directory.stores()
                         + "; ./synod up continues with them after a stop."));

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Makes a value one line of text: control characters, which end lines and steer terminals, are written as {@code \n}, {@code \r},
- * {@code \x1b}. Tabs and all other bytes stay, also those that are no UTF-8.
+ * Makes a value one line of text: control characters, which end lines and steer terminals, are written as {@code \n},
+ * {@code \r}, {@code \x1b}. Tabs and all other bytes stay, also those that are no UTF-8.
  */
 final class ControlCharacters {
 

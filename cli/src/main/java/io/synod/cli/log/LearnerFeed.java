@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The log as one learner at a time gives it. Unless the user has named that learner, another one can take over. One thread uses it. */
+/**
+ * The log as one learner at a time gives it. Unless the user has named that learner, another one can take over. One
+ * thread uses it.
+ */
 final class LearnerFeed implements AutoCloseable {
 
     private static final Duration MEMBERS_PERIOD = Duration.ofSeconds(5);

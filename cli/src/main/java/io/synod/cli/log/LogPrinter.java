@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Prints what the library reads from one learner at a time. When the learner gives nothing more, the printer asks it for the reason over HTTP, because a
- * WebSocket's close frame has room for only a part of a reason.
+ * Prints what the library reads from one learner at a time. When the learner gives nothing more, the printer asks it
+ * for the reason over HTTP, because a WebSocket's close frame has room for only a part of a reason.
  */
 final class LogPrinter implements LogFeed.Consumer {
 
@@ -61,7 +61,10 @@ final class LogPrinter implements LogFeed.Consumer {
     private long millis;
     private Labels labels = Labels.NONE;
 
-    /** The values of an append share a session and a number. These are those of the last value that was printed, since the limit splits no append. */
+    /**
+     * The values of an append share a session and a number. These are those of the last value that was printed, since
+     * the limit splits no append.
+     */
     private @Nullable SessionId printedSession;
 
     private long printedNumber;
@@ -71,7 +74,10 @@ final class LogPrinter implements LogFeed.Consumer {
 
     private boolean atEnd;
     private boolean answered;
-    /** Counts the connections that ended since the learner last sent something, and for which the learner gave no reason. */
+    /**
+     * Counts the connections that ended since the learner last sent something, and for which the learner gave no
+     * reason.
+     */
     private int breaks;
     private String told = "";
 
@@ -121,7 +127,10 @@ final class LogPrinter implements LogFeed.Consumer {
         }
     }
 
-    /** Says so if retention has dropped the log's beginning, since a part of a stream must not be taken for the whole (rule T10). */
+    /**
+     * Says so if retention has dropped the log's beginning, since a part of a stream must not be taken for the whole
+     * (rule T10).
+     */
     void tellIfIncomplete() {
         try {
             if (source.learner().get("/api/values?from=latest", ANSWER_MAX).body().path("firstInstance").asLong(1)
@@ -235,7 +244,10 @@ final class LogPrinter implements LogFeed.Consumer {
         tell("cannot be asked without the token; trying again: " + why.getMessage());
     }
 
-    /** Throws if reading cannot go on, and tells the user if it can go on later. Returns false if the learner knows of no hindrance. */
+    /**
+     * Throws if reading cannot go on, and tells the user if it can go on later. Returns false if the learner knows of
+     * no hindrance.
+     */
     private boolean askWhyNothingComes() {
         Rest learner = source.learner();
         LogFeed feed = source.feed();

@@ -203,8 +203,8 @@ public final class SubmitCommand implements Callable<Integer> {
     }
 
     /**
-     * Submits the value, or lines until the input ends or a line is not delivered. Returns what is wrong with the input, if something is, because
-     * the values before that must still be waited for.
+     * Submits the value, or lines until the input ends or a line is not delivered. Returns what is wrong with the
+     * input, if something is, because the values before that must still be waited for.
      */
     private @Nullable CommandFailure submitInput(Appender appender, SubmitReport report, int valueBytesMax)
             throws IOException, InterruptedException {

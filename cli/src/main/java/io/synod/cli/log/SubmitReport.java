@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints where the values of {@code synod submit} were decided, and counts their outcomes. A value is kept until its line is printed, so the
- * report also bounds how many values the command has at a time. One thread submits, and another tells the outcomes.
+ * Prints where the values of {@code synod submit} were decided, and counts their outcomes. A value is kept until its
+ * line is printed, so the report also bounds how many values the command has at a time. One thread submits, and another
+ * tells the outcomes.
  */
 final class SubmitReport {
 
@@ -18,7 +19,10 @@ final class SubmitReport {
 
     private final @Nullable PositionWriter lines;
     private final SubmitTally tally = new SubmitTally();
-    /** Each value counts at least so many bytes, so that one budget bounds both the number of the values and their bytes. */
+    /**
+     * Each value counts at least so many bytes, so that one budget bounds both the number of the values and their
+     * bytes.
+     */
     private final long shareBytes;
     private final ByteBudget unprinted;
     private @Nullable IOException failure;

@@ -147,7 +147,9 @@ public final class TrimCommand implements Callable<Integer> {
                 + without(body);
     }
 
-    /** Says whom acceptors do not wait for; and who was named for that and is waited for, since nobody was in the way. */
+    /**
+     * Says whom acceptors do not wait for; and who was named for that and is waited for, since nobody was in the way.
+     */
     private static String without(JsonNode body) {
         StringBuilder text = new StringBuilder();
         body.path("excluded").forEach(id -> text.append("; acceptors trim without learner ").append(id.asInt()));

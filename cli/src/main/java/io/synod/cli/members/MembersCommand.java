@@ -151,7 +151,10 @@ public final class MembersCommand implements Callable<Integer> {
         return calls.change(request);
     }
 
-    /** Reads the address of a new member. A host alone is looked up among the folders that {@code synod init} has written. */
+    /**
+     * Reads the address of a new member. A host alone is looked up among the folders that {@code synod init} has
+     * written.
+     */
     private PeerAddress successor(String text) throws IOException {
         Path file = cluster.file();
         Site site = file == null ? null : Site.of(file);

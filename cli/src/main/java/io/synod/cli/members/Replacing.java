@@ -131,7 +131,8 @@ final class Replacing {
             if (present.node().equals(member) && present.udp().equals(address) && present.hasView() && !hasLostData) {
                 throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the service at " + address + " is "
                         + member
-                        + " itself. If an earlier run has moved it there, nothing is left to do; otherwise name the host that is to take its place");
+                        + " itself. If an earlier run has moved it there, nothing is left to do; otherwise name the"
+                        + " host that is to take its place");
             }
         }
     }

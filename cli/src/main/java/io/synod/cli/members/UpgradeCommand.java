@@ -79,7 +79,9 @@ public final class UpgradeCommand implements Callable<Integer> {
         return ExitStatus.OK.code();
     }
 
-    /** Returns the addresses of the running clients that a level cuts off; refuses if the operator has not allowed that. */
+    /**
+     * Returns the addresses of the running clients that a level cuts off; refuses if the operator has not allowed that.
+     */
     private List<String> olderClients(List<ServiceState> services, int level) {
         List<String> clients =
                 services.stream().flatMap(service -> service.olderClients().stream()).distinct().sorted().toList();

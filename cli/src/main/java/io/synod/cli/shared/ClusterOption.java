@@ -78,8 +78,8 @@ public final class ClusterOption {
     }
 
     /**
-     * Reads the file for a command that sends datagrams, and puts the present members into a file that was made elsewhere. Such a
-     * command needs neither HTTP nor a token, so without them it goes by the file.
+     * Reads the file for a command that sends datagrams, and puts the present members into a file that was made
+     * elsewhere. Such a command needs neither HTTP nor a token, so without them it goes by the file.
      *
      * @param err is told if nobody answers over HTTP
      * @throws CommandFailure if the cluster has another name or key, so that no datagram would be answered

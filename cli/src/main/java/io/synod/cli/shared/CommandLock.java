@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lets commands take turns with a directory. The system gives the lock up when its process ends, so none is ever left behind. */
+/**
+ * Lets commands take turns with a directory. The system gives the lock up when its process ends, so none is ever left
+ * behind.
+ */
 public final class CommandLock implements AutoCloseable {
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
@@ -33,7 +36,10 @@ public final class CommandLock implements AutoCloseable {
         return take(FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE), false, file, say);
     }
 
-    /** As {@link #toWrite}, but other readers may have the lock too. It writes nothing, and takes no lock where the file is missing. */
+    /**
+     * As {@link #toWrite}, but other readers may have the lock too. It writes nothing, and takes no lock where the file
+     * is missing.
+     */
     public static CommandLock toRead(Path file, Consumer<String> say) throws IOException {
         return Files.exists(file) ? take(FileChannel.open(file, StandardOpenOption.READ), true, file, say)
                 : new CommandLock(null);

@@ -11,7 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The steps on files whose order decides what a kill or a power cut leaves. Tests override the first three to watch or to end them. */
+/**
+ * The steps on files whose order decides what a kill or a power cut leaves. Tests override the first three to watch or
+ * to end them.
+ */
 public class Disk {
 
     /** Makes the bytes of a file, or the names in a directory, durable. */
@@ -72,7 +75,10 @@ public class Disk {
         }
     }
 
-    /** Returns a directory and all in it, each directory before its files; nothing if it is missing. Links are not followed. */
+    /**
+     * Returns a directory and all in it, each directory before its files; nothing if it is missing. Links are not
+     * followed.
+     */
     public static List<Path> tree(Path directory) throws IOException {
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             return List.of();

@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads times as people write them: {@code 500ms}, {@code 10s}, {@code 2m}, {@code 1h}; a bare number is in seconds. */
+/**
+ * Reads times as people write them: {@code 500ms}, {@code 10s}, {@code 2m}, {@code 1h}; a bare number is in seconds.
+ */
 public final class Durations implements ITypeConverter<Duration> {
 
     private static final Pattern TEXT = Pattern.compile("(\\d{1,9})(ms|s|m|h)?");

@@ -28,13 +28,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Finds the present members of a cluster. It asks the nodes that a file names, and then the members that those name, all side by side.
- * One thread uses an inquiry, once.
+ * Finds the present members of a cluster. It asks the nodes that a file names, and then the members that those name,
+ * all side by side. One thread uses an inquiry, once.
  */
 final class Inquiry {
 
     private static final List<NodeType> SEPARATE = List.of(NodeType.ACCEPTOR, NodeType.PROPOSER, NodeType.LEARNER);
-    /** Once enough have answered, the others get this long. A host that is gone would hold every command up for seconds. */
+    /**
+     * Once enough have answered, the others get this long. A host that is gone would hold every command up for seconds.
+     */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final Survey.Answer<JsonNode> NOT_YET = new Survey.Answer<>(null, null, 0, false, 0);
 
@@ -127,7 +129,10 @@ final class Inquiry {
                         .toList());
     }
 
-    /** Returns the view with the newest membership. Numbers count within a log, so a log that another continues is left out. */
+    /**
+     * Returns the view with the newest membership. Numbers count within a log, so a log that another continues is left
+     * out.
+     */
     private JsonNode informed() {
         List<JsonNode> views = answers.values().stream().flatMap(answer -> Stream.ofNullable(answer.view()))
                 .filter(view -> view.path("cluster").has("members")).toList();
@@ -165,15 +170,18 @@ final class Inquiry {
         return nodes;
     }
 
-    /** A log that continues another begins with the first membership again, and the file may name nodes that had left the former log. */
+    /**
+     * A log that continues another begins with the first membership again, and the file may name nodes that had left
+     * the former log.
+     */
     private boolean mayBeInLogOf(JsonNode informed, NodeId node) {
         JsonNode continues = informed.at("/cluster/continues");
         return continues.asString("").isEmpty() || continues.equals(asInFile(node).view().at("/cluster/continues"));
     }
 
     /**
-     * Returns where a member is; null if nobody says. An address in the log holds. Otherwise the file comes first, since it may reach
-     * the member by another way than the other members do.
+     * Returns where a member is; null if nobody says. An address in the log holds. Otherwise the file comes first,
+     * since it may reach the member by another way than the other members do.
      */
     private @Nullable Sighting locate(NodeId node, JsonNode informed) {
         Sighting inFile = named.contains(node) ? asInFile(node) : null;
@@ -190,7 +198,9 @@ final class Inquiry {
         return inFile.isSilent() && !asTold.isSilent() ? asTold : inFile;
     }
 
-    /** Returns where a node sends a member's datagrams; null if it does not say. Earlier versions list only their peers. */
+    /**
+     * Returns where a node sends a member's datagrams; null if it does not say. Earlier versions list only their peers.
+     */
     static @Nullable PeerAddress addressIn(JsonNode view, NodeId node) {
         String address = view.at("/cluster/members/addresses/" + node).asString(view.path("peers").valueStream()
                 .filter(peer -> peer.path("node").asString("").equals(node.toString()))

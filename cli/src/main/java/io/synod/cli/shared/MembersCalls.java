@@ -30,7 +30,10 @@ public final class MembersCalls {
     private final ServiceCalls calls;
     private final long endNanos;
     private final Consumer<String> progress;
-    /** The members as they were found last, so that a change which removes all that the file names is followed to its end. */
+    /**
+     * The members as they were found last, so that a change which removes all that the file names is followed to its
+     * end.
+     */
     private ClusterFile cluster;
     private @Nullable Rest leader;
 
@@ -116,7 +119,8 @@ public final class MembersCalls {
     /**
      * Makes a change, and waits until it is complete. If the leader changes meanwhile, the next leader is asked.
      *
-     * @param request as the service takes it ({@code put}, {@code remove}, {@code phase1}, {@code phase2}); null for what is not given
+     * @param request as the service takes it ({@code put}, {@code remove}, {@code phase1}, {@code phase2}); null for
+     *     what is not given
      * @return who belongs to the cluster then
      * @throws CommandFailure if it is refused, or takes too long
      */
@@ -130,7 +134,8 @@ public final class MembersCalls {
         awaitComplete();
         int number = 0;
         while (true) {
-            // A proposal that seemed lost with its leader may still be decided by a later leader, so its number is kept.
+            // A proposal that seemed lost with its leader may still be decided by a later leader, so its number is
+            // kept.
             number = propose(body.toString()).orElse(number);
             JsonNode members = await(number);
             if (number > 0 && members != null) {
@@ -168,7 +173,8 @@ public final class MembersCalls {
         if (put != null && !isMember(members, put.toString().split("=", 2)[0])
                 || removed != null && isMember(members, removed.toString())) {
             throw new CommandFailure(ExitStatus.FAILED,
-                    "not done: another change was made at the same time; 'synod members' says which, and you can try again");
+                    "not done: another change was made at the same time; 'synod members' says which, and you"
+                            + " can try again");
         }
     }
 
@@ -198,7 +204,9 @@ public final class MembersCalls {
         return view != null && leads(view) && view.path("waitsFor").asString("").isEmpty();
     }
 
-    /** Waits until a leader waits for nothing more; returns null if it does not know of a membership that was proposed. */
+    /**
+     * Waits until a leader waits for nothing more; returns null if it does not know of a membership that was proposed.
+     */
     private @Nullable JsonNode await(int number) {
         while (true) {
             JsonNode view = number == 0 ? look() : lookAgain();

@@ -26,7 +26,10 @@ public final class OnSignal implements AutoCloseable {
         return new OnSignal(action, false);
     }
 
-    /** Asks for the end of what is under way, from any thread, and lets it close this in good order before the process is gone. */
+    /**
+     * Asks for the end of what is under way, from any thread, and lets it close this in good order before the process
+     * is gone.
+     */
     public static OnSignal end(Runnable ask) {
         return new OnSignal(ask, true);
     }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The present members of a cluster, as those that answer know them. A cluster file is only the way to them. Where nobody says who
- * the members are, they are those that the file names.
+ * The present members of a cluster, as those that answer know them. A cluster file is only the way to them. Where
+ * nobody says who the members are, they are those that the file names.
  */
 public final class Roster {
 
@@ -111,7 +111,10 @@ public final class Roster {
         return Objects.requireNonNullElse(Inquiry.addressIn(informed, member.node()), member.udp());
     }
 
-    /** Returns what the members' log takes over from former ones; null for nothing. A member that lost its disk may not know. */
+    /**
+     * Returns what the members' log takes over from former ones; null for nothing. A member that lost its disk may not
+     * know.
+     */
     public @Nullable Continuation continuation() {
         return members.stream().flatMap(member -> Stream.ofNullable(member.continuation()))
                 .max(Comparator.comparingInt(former -> former.toString().split(",", -1).length)).orElse(null);
@@ -132,7 +135,9 @@ public final class Roster {
                 member.udp().toString(), member.http().toString())).toList();
     }
 
-    /** Returns whether those that have answered make a cluster that works, so that the others can tell nothing newer. */
+    /**
+     * Returns whether those that have answered make a cluster that works, so that the others can tell nothing newer.
+     */
     boolean suffices() {
         List<Sighting> acceptors = with(RoleType.ACCEPTOR);
         return isTold() && 2 * acceptors.stream().filter(Sighting::hasView).count() > acceptors.size()
@@ -204,7 +209,10 @@ public final class Roster {
                 || ring.path("fingerprints").valueStream().anyMatch(print -> own.contains(print.asString("")));
     }
 
-    /** Returns the learners in the order in which they are best asked: those that serve first, and of equals the lowest id. */
+    /**
+     * Returns the learners in the order in which they are best asked: those that serve first, and of equals the lowest
+     * id.
+     */
     public List<Sighting> learners() {
         return with(RoleType.LEARNER).stream().sorted(Comparator.comparingInt(this::rank)).toList();
     }

@@ -1,4 +1,6 @@
-/** What commands of all kinds share: exit statuses and failures, which cluster is meant, how its services are called. */
+/**
+ * What commands of all kinds share: exit statuses and failures, which cluster is meant, how its services are called.
+ */
 @NullMarked
 package io.synod.cli.shared;
 

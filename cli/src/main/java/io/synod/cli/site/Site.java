@@ -113,7 +113,10 @@ public final class Site {
         this.path = path;
     }
 
-    /** Returns the site that a cluster file belongs to; null if {@code synod init} has not written the file, or it is a copy. */
+    /**
+     * Returns the site that a cluster file belongs to; null if {@code synod init} has not written the file, or it is a
+     * copy.
+     */
     public static @Nullable Site of(Path clusterFile) throws IOException {
         Site site = new Site(Objects.requireNonNullElse(clusterFile.getParent(), Path.of(".")));
         return clusterFile.endsWith(CLUSTER_FILE) && Files.isRegularFile(clusterFile)
@@ -135,7 +138,10 @@ public final class Site {
         return site;
     }
 
-    /** Brings the site of a cluster file up to date after a change, if the file has one. The change is done whatever happens here. */
+    /**
+     * Brings the site of a cluster file up to date after a change, if the file has one. The change is done whatever
+     * happens here.
+     */
     public static void follow(Path clusterFile, Roster roster, Consumer<String> say) {
         try {
             Site site = of(clusterFile);

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Decides when each of several services is started: as many at a time as there are processors. More JVMs than that displace each
- * other from the processors' caches, and all of them are ready later. Not for several threads.
+ * Decides when each of several services is started: as many at a time as there are processors. More JVMs than that
+ * displace each other from the processors' caches, and all of them are ready later. Not for several threads.
  */
 final class StartQueue {
 
@@ -28,7 +28,8 @@ final class StartQueue {
     /** @param processors how many may start at a time; at least 1 */
     StartQueue(List<ServiceName> services, int processors) {
         this.processors = processors;
-        // Learners come first. Acceptors that have lost their stores then hear of the former log before they can form a new one.
+        // Learners come first. Acceptors that have lost their stores then hear of the former log before they can form a
+        // new one.
         this.queued = new ArrayDeque<>(services.stream()
                 .sorted(Comparator.comparing(service -> service.type() != NodeType.LEARNER)).toList());
     }

@@ -46,7 +46,10 @@ final class ClusterNotes {
         }
     }
 
-    /** Names the members that have lost their stores and cannot find that out, because members have changed; null if none has. */
+    /**
+     * Names the members that have lost their stores and cannot find that out, because members have changed; null if
+     * none has.
+     */
     private @Nullable String strayed() {
         List<String> strayed = services.stream()
                 .filter(service -> service.report().isForming() && service.membership() == 0)

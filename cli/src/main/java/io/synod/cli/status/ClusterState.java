@@ -156,7 +156,10 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
         return notes;
     }
 
-    /** Returns a sentence about the consumers that are furthest behind, as the most advanced learner has them; none without consumers. */
+    /**
+     * Returns a sentence about the consumers that are furthest behind, as the most advanced learner has them; none
+     * without consumers.
+     */
     private List<String> consumers() {
         JsonNode log = services.stream().max(Comparator.comparingLong(ServiceState::delivered))
                 .map(service -> service.view().path("log")).orElse(MissingNode.getInstance());

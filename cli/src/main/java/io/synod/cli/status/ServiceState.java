@@ -119,7 +119,9 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
         return membership() == 0 ? read : Math.min(read, spoken);
     }
 
-    /** Returns the addresses of the clients that the process hears, and that do not speak its highest protocol level. */
+    /**
+     * Returns the addresses of the clients that the process hears, and that do not speak its highest protocol level.
+     */
     public List<String> olderClients() {
         return view.at("/cluster/olderClients").valueStream().map(JsonNode::asString).toList();
     }

@@ -128,7 +128,8 @@ class RemainsTests {
     private static ServiceState survivor(long accepted, long watermark, long trimmed) {
         return answering(NodeType.ACCEPTOR, 2,
                 """
-                {"roles": {"acceptor": {"status": "VOTING", "highestInstance": %d, "watermark": %d, "trimPoint": %d}}}"""
+                {"roles": {"acceptor": {"status": "VOTING", "highestInstance": %d, "watermark": %d, "trimPoint": \
+                %d}}}"""
                         .formatted(accepted, watermark, trimmed));
     }
 

@@ -47,7 +47,10 @@ class LogPrinterTests {
         learner.close();
     }
 
-    /** Returns a frame with one run of session 1/0, whose values have a byte for each character. A run without values marks the end. */
+    /**
+     * Returns a frame with one run of session 1/0, whose values have a byte for each character. A run without values
+     * marks the end.
+     */
     private static byte[] frame(long log, long instance, long number, String... values) {
         ByteBuffer frame = ByteBuffer.allocate(125).put((byte) 1).putLong(log).putLong(instance).putInt(0)
                 .putLong(1).putInt(0).putLong(number).putInt(values.length);

@@ -19,7 +19,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers each connection with the next step of a script: frames on a WebSocket, or an HTTP answer. It hangs up when the script has ended. */
+/**
+ * Answers each connection with the next step of a script: frames on a WebSocket, or an HTTP answer. It hangs up when
+ * the script has ended.
+ */
 final class ScriptedLearner implements AutoCloseable {
 
     /** RFC 6455, section 1.3. */

@@ -121,7 +121,8 @@ class ClusterStateTests {
                 .isEqualTo("the trim up to instance 900 waits for learner-1, which holds up to 12");
         ServiceState done = service(NodeType.ACCEPTOR,
                 """
-                {"roles": {"acceptor": {"status": "VOTING", "trimPoint": 900, "trimAsked": 900, "held": [950, 12]}}}""");
+                {"roles": {"acceptor": {"status": "VOTING", "trimPoint": 900, "trimAsked": 900, "held": [950, \
+                12]}}}""");
         StringWriter quiet = new StringWriter();
         state(done, leader).print(new PrintWriter(quiet));
         assertThat(quiet.toString()).doesNotContain("waits");

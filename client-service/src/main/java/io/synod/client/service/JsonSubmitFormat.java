@@ -22,9 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Text frames of {@code /ws/submit}: {@code {"number":1,"values":["a","b"]}} from the client, with {@code "encoding":"base64"} for bytes
- * that are no text, and {@code {"outcomes":[{"number":1,"count":2,"instance":42,"index":7}]}} to it. A frame may also have
- * {@code streams} and {@code headers} for all its values, or an {@code append} in their place.
+ * Text frames of {@code /ws/submit}: {@code {"number":1,"values":["a","b"]}} from the client, with
+ * {@code "encoding":"base64"} for bytes that are no text, and {@code
+ * {"outcomes":[{"number":1,"count":2,"instance":42,"index":7}]}} to it. A frame may also have {@code streams} and
+ * {@code headers} for all its values, or an {@code append} in their place.
  */
 final class JsonSubmitFormat implements SubmitFormat {
 

@@ -15,8 +15,8 @@ import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code /ws/submit}: takes frames of numbered values, as JSON or binary, and sends their outcomes in the same form. Long frames come in
- * parts, which are joined here, so that idle connections need only small buffers.
+ * {@code /ws/submit}: takes frames of numbered values, as JSON or binary, and sends their outcomes in the same form.
+ * Long frames come in parts, which are joined here, so that idle connections need only small buffers.
  */
 final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
 
@@ -27,7 +27,10 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
     private static final String INCOMING = "synod.incoming";
     private static final int REASON_CHARS_MAX = 120;
 
-    /** A connection, and what has come of a frame. Only for the thread that reads, but for what is held: any may close the connection. */
+    /**
+     * A connection, and what has come of a frame. Only for the thread that reads, but for what is held: any may close
+     * the connection.
+     */
     private static final class Incoming {
         private final Submitter submitter;
         private final SubmitFormat binary = new BinarySubmitFormat();

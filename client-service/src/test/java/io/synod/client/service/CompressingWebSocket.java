@@ -14,7 +14,8 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
 /**
- * A WebSocket client that compresses each message as browsers do (RFC 7692), which the JDK's client cannot. It only sends.
+ * A WebSocket client that compresses each message as browsers do (RFC 7692), which the JDK's client cannot. It only
+ * sends.
  */
 final class CompressingWebSocket implements AutoCloseable {
 

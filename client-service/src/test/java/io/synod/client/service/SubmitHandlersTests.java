@@ -44,7 +44,8 @@ class SubmitHandlersTests {
     private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()),
             List.of(new Binding(SubmitApi.VALUE, handlers::value)));
     private final MockMvcTester mvc = MockMvcTester.create(
-            MockMvcBuilders.standaloneSetup(new Object()).addFilters(new CallFilter(server, List.of(), new MockEnvironment())).build());
+            MockMvcBuilders.standaloneSetup(new Object())
+                    .addFilters(new CallFilter(server, List.of(), new MockEnvironment())).build());
 
     @Test
     void anyOtherMethodIsToldWhichThereIs() {

@@ -192,8 +192,8 @@ class SubmitWebSocketTests {
     }
 
     /**
-     * The server inflates a message into a buffer of 8 KB. Tomcat before 11.0.25 can lose the bytes that the last repetition of
-     * a message puts beyond the end of that buffer (its bug 70126).
+     * The server inflates a message into a buffer of 8 KB. Tomcat before 11.0.25 can lose the bytes that the last
+     * repetition of a message puts beyond the end of that buffer (its bug 70126).
      */
     @Test
     void aCompressedFrameThatEndsJustBeyondABufferComesWhole() throws Exception {

@@ -94,7 +94,9 @@ class FragmentTests {
         assertThat(received).containsExactly(accept);
     }
 
-    /** S5: a client that sends a wrong chunk under the name of a leader's message neither completes that nor spoils it. */
+    /**
+     * S5: a client that sends a wrong chunk under the name of a leader's message neither completes that nor spoils it.
+     */
     @Test
     void aClientsFragmentsCompleteItsOwnMessagesAlone() {
         Accept accept = accept(4_000);
@@ -214,7 +216,10 @@ class FragmentTests {
         assertThat(receive(ofTouched.get(2))).containsExactly(touched);
     }
 
-    /** What a sender sends at once arrives interleaved: if each fragment threw another message out, none would be completed. */
+    /**
+     * What a sender sends at once arrives interleaved: if each fragment threw another message out, none would be
+     * completed.
+     */
     @Test
     void whatIsSentAtOnceBeyondTheRoomIsCompletedAsFarAsThereIsRoom() {
         reassembler = new Reassembler(2, 64L << 20, 1_000);

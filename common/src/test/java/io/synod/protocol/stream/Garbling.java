@@ -11,7 +11,10 @@ public final class Garbling {
 
     private Garbling() {}
 
-    /** Returns bytes with a few of them changed, and sometimes cut or lengthened. They lie in the middle of an array, as values in a batch do. */
+    /**
+     * Returns bytes with a few of them changed, and sometimes cut or lengthened. They lie in the middle of an array, as
+     * values in a batch do.
+     */
     public static Bytes of(Bytes whole, SplittableRandom random) {
         int length = random.nextInt(4) == 0 ? random.nextInt(whole.length() + 4) : whole.length();
         byte[] bytes = Arrays.copyOf(whole.toByteArray(), length);

@@ -17,8 +17,8 @@ final class Folders {
     private Folders() {}
 
     /**
-     * Fills a new folder, and only then puts it in the place of the old folder. No file is written over, so a process that runs from the
-     * old files goes on, and a build that fails or is interrupted leaves the old folder as it was.
+     * Fills a new folder, and only then puts it in the place of the old folder. No file is written over, so a process
+     * that runs from the old files goes on, and a build that fails or is interrupted leaves the old folder as it was.
      */
     static void replace(Path folder, Filler filler) throws IOException {
         Path fresh = folder.resolveSibling(folder.getFileName() + ".new");

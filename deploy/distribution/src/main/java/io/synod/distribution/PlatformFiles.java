@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.rocksdb.util.Environment;
 
-/** Makes the files that serve the platform of this build alone: a small Java runtime, and the storage engine with one native library. */
+/**
+ * Makes the files that serve the platform of this build alone: a small Java runtime, and the storage engine with one
+ * native library.
+ */
 public final class PlatformFiles {
 
     /** The modules of the JDK that the services and the command line use. */
@@ -21,7 +24,10 @@ public final class PlatformFiles {
 
     private PlatformFiles() {}
 
-    /** @param args the folder that {@link Programs} has made, and the folder in which to make {@code runtime} and {@code lib} */
+    /**
+     * @param args the folder that {@link Programs} has made, and the folder in which to make {@code runtime} and
+     *     {@code lib}
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path platform = Path.of(args[1]);
         Folders.replace(platform.resolve("lib"), lib -> copyStorageEngine(Path.of(args[0], "lib"), lib));

@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * Lays out the programs in {@code target/programs}. A checkout runs them from there, and the archives are packed from there.
+ * Lays out the programs in {@code target/programs}. A checkout runs them from there, and the archives are packed from
+ * there.
  *
  * <p>
- * The folder {@code lib} has each library once. For each program it has a {@code synod-NAME.jar} whose manifest lists the libraries that
- * the program needs. So {@code java -jar} runs the program, and libraries that another version left in the folder do not matter.
+ * The folder {@code lib} has each library once. For each program it has a {@code synod-NAME.jar} whose manifest lists
+ * the libraries that the program needs. So {@code java -jar} runs the program, and libraries that another version left
+ * in the folder do not matter.
  */
 public final class Programs {
 
@@ -40,7 +42,8 @@ public final class Programs {
     }
 
     /**
-     * Lays out what the build has packaged. The class path of this process must have the command line and the tools as jars.
+     * Lays out what the build has packaged. The class path of this process must have the command line and the tools as
+     * jars.
      *
      * @param args the root of the project, its version, and the folder to make
      */
@@ -82,7 +85,10 @@ public final class Programs {
         return name.startsWith(LIBRARIES) && name.endsWith(".jar") && !name.startsWith(LIBRARIES + UNPACKER);
     }
 
-    /** Adds a program whose manifest names its libraries already. Its jar bears the time of this build, which the script looks at. */
+    /**
+     * Adds a program whose manifest names its libraries already. Its jar bears the time of this build, which the script
+     * looks at.
+     */
     private void addProgram(String program, String version) throws IOException {
         Path packaged = onClassPath("synod-" + program + "-" + version + ".jar");
         try (JarFile jar = new JarFile(packaged.toFile())) {
@@ -96,7 +102,10 @@ public final class Programs {
         Files.write(lib.resolve("synod-" + program + ".jar"), Files.readAllBytes(packaged));
     }
 
-    /** A library always bears the same time, because the JVM refuses a cache of classes once the time of one of its jars changes. */
+    /**
+     * A library always bears the same time, because the JVM refuses a cache of classes once the time of one of its jars
+     * changes.
+     */
     private void addLibrary(String name, long checksum, InputStream content) throws IOException {
         try (content) {
             Long known = checksums.putIfAbsent(name, checksum);

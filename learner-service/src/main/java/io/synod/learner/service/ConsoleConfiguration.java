@@ -109,7 +109,10 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
         registry.addInterceptor(new ToTheRoot()).addPathPatterns("/console/index.html");
     }
 
-    /** The page's links are relative, so that a proxy may add a prefix. They hold only where the page is shown at the root. */
+    /**
+     * The page's links are relative, so that a proxy may add a prefix. They hold only where the page is shown at the
+     * root.
+     */
     private static final class ToTheRoot implements HandlerInterceptor {
 
         @Override

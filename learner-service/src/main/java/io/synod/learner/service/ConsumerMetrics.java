@@ -21,8 +21,10 @@ import java.util.stream.Stream;
 *
 * <table>
 * <caption>Meters</caption>
-* <tr><td>{@code paxos.consumer.behind.values}</td><td>values of all streams after its position; absent where they cannot be counted</td></tr>
-* <tr><td>{@code paxos.consumer.retention.used}</td><td>the share of this learner's retention after its position; at 1 retention passes it</td></tr>
+* <tr><td>{@code paxos.consumer.behind.values}</td><td>values of all streams after its position; absent where they
+*     cannot be counted</td></tr>
+* <tr><td>{@code paxos.consumer.retention.used}</td><td>the share of this learner's retention after its position; at 1
+*     retention passes it</td></tr>
 * </table>
 */
 final class ConsumerMetrics implements MeterBinder, AutoCloseable {

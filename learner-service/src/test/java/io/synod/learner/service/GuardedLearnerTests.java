@@ -37,8 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"paxos.transport.port=0", "paxos.learner.storage=memory", "paxos.learner.can-trim=false",
                 "paxos.security.tokens[0]=app:reader:d9ef4334ec1e720d52182936117c00ed352c044d0f8d46cd845298cbc1869b72",
-                "paxos.security.tokens[1]=feed:submitter:d64b93c9f1b60eb338e5cb415d6a36bd920edd0e9b36f7ea5c730d0e10ff147f",
-                "paxos.security.tokens[2]=ops:operator:3907791a831e2e5c383fba601a0f08e0bfae87a56c2f45121101976d874ee3d6"})
+                "paxos.security.tokens[1]=feed:submitter:"
+                        + "d64b93c9f1b60eb338e5cb415d6a36bd920edd0e9b36f7ea5c730d0e10ff147f",
+                "paxos.security.tokens[2]=ops:operator:"
+                        + "3907791a831e2e5c383fba601a0f08e0bfae87a56c2f45121101976d874ee3d6"})
 @DirtiesContext
 @ExtendWith(OutputCaptureExtension.class)
 @Timeout(60)

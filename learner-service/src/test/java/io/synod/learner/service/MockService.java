@@ -17,6 +17,7 @@ final class MockService {
 
     static MockMvc of(Binding... bindings) {
         CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()), List.of(bindings));
-        return MockMvcBuilders.standaloneSetup(new Object()).addFilters(new CallFilter(server, List.of(), new MockEnvironment())).build();
+        return MockMvcBuilders.standaloneSetup(new Object())
+                .addFilters(new CallFilter(server, List.of(), new MockEnvironment())).build();
     }
 }

@@ -106,7 +106,9 @@ class WebSocketTests {
         http.shutdownNow();
     }
 
-    /** Cuts off the clients that are left. One of the JDK's (25.0.3) may continue to answer pings after it was aborted. */
+    /**
+     * Cuts off the clients that are left. One of the JDK's (25.0.3) may continue to answer pings after it was aborted.
+     */
     private void awaitNoSubscribers() throws InterruptedException {
         http.shutdownNow();
         while (subscribers.count() > 0) {
@@ -232,7 +234,9 @@ class WebSocketTests {
         awaitNoSubscribers();
     }
 
-    /** While the log drops its beginning all the time, who begins there sees every value from somewhere on, or is told. */
+    /**
+     * While the log drops its beginning all the time, who begins there sees every value from somewhere on, or is told.
+     */
     @Test
     void f22WhoSubscribesExactlyWhereTheLogBeginsSeesNoGap() throws Exception {
         for (int i = 0; i < 9_000; i++) {
@@ -262,7 +266,10 @@ class WebSocketTests {
         awaitNoSubscribers();
     }
 
-    /** The log's beginning may overtake a subscriber after its first values too. Then it is told, and what it lacks is gone. */
+    /**
+     * The log's beginning may overtake a subscriber after its first values too. Then it is told, and what it lacks is
+     * gone.
+     */
     private void requireNoSilentGap(ReceivedValues received, long first, long end) throws Exception {
         for (long expected = first + 1; expected < end; expected++) {
             ReceivedValues.Value value = received.next();

@@ -5,7 +5,8 @@ import io.synod.submission.ValueOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure of the machinery. Applications never see one: the API throws its own exception of the same meaning, with the same message.
+ * A failure of the machinery. Applications never see one: the API throws its own exception of the same meaning, with
+ * the same message.
  */
 public sealed class Failure extends RuntimeException {
 

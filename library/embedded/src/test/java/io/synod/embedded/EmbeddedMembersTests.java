@@ -115,7 +115,8 @@ class EmbeddedMembersTests {
             members.start(2, node -> node.property("paxos.learner.retention.bytes", "40MB"));
             Counter.at(members.synod(0)).call().add(7);
             Log<byte[]> log = members.synod(0).log(Codec.BYTES);
-            // The load ends when member 2 has lost the beginning, and has the log after the newest snapshot at member 0.
+            // The load ends when member 2 has lost the beginning, and has the log after the newest snapshot at member
+            // 0.
             await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(() -> {
                 IntStream.range(0, 5).forEach(_ -> log.append(new byte[1 << 20]).join());
                 long first = last("firstInstance", members.call(2, "/api/values?from=latest", null));

@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Holds a real learner, with its index and its pages, against a list of all values. These are the rules of streams that lie outside the
- * roles, and so outside the simulation: T2 for pages, T6, T9 and T10.
+ * Holds a real learner, with its index and its pages, against a list of all values. These are the rules of streams that
+ * lie outside the roles, and so outside the simulation: T2 for pages, T6, T9 and T10.
  */
 @Timeout(120)
 class SeededStreamsTests {
@@ -51,7 +51,8 @@ class SeededStreamsTests {
         try (Members members = new Members(directory, 2)) {
             members.startAll(node -> node);
             Log<String> log = members.synod(0).log(Codec.TEXT);
-            // Learners remember no stream from before the first append, so conditions with these early positions are too old.
+            // Learners remember no stream from before the first append, so conditions with these early positions are
+            // too old.
             for (int step = 0; step < 250; step++) {
                 if (step < 20 || random.nextInt(4) == 0) {
                     String stream = "s-" + random.nextInt(STREAMS / 2);

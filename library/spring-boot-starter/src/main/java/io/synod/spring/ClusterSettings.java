@@ -47,8 +47,10 @@ final class ClusterSettings {
         if (properties.clusterFile() == null && lines.isEmpty()) {
             throw new SynodException(
                     "no cluster is configured. Set synod.embedded.directory for a node in this process,"
-                            + " synod.embedded.in-memory=true for a node that stores nothing, synod.cluster-file for a cluster of"
-                            + " services, or paxos.cluster.host=127.0.0.1 for a cluster at the usual ports of this host");
+                            + " synod.embedded.in-memory=true for a node that stores nothing, synod.cluster-file for"
+                            + " a cluster of"
+                            + " services, or paxos.cluster.host=127.0.0.1 for a cluster at the usual ports"
+                            + " of this host");
         }
         return connect(properties.clusterFile(), lines);
     }

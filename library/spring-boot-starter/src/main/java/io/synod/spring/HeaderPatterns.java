@@ -45,7 +45,8 @@ final class HeaderPatterns {
         for (String pattern : patterns) {
             if (isReserved(pattern)) {
                 throw new IllegalArgumentException("the header '" + pattern
-                        + "' belongs to Spring Integration or to the adapters, and is never mapped; copy it to another name");
+                        + "' belongs to Spring Integration or to the adapters, and is never mapped; copy it to"
+                        + " another name");
             }
         }
     }

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The registry does what applications know from Spring Integration's registry on a database. Two registries stand for two processes. */
+/**
+ * The registry does what applications know from Spring Integration's registry on a database. Two registries stand for
+ * two processes.
+ */
 @Timeout(60)
 @SuppressWarnings("LockNotBeforeTry") // closing the registries lets all locks go
 class LockRegistryTests {

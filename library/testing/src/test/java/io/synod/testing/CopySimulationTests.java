@@ -19,7 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Objects with the faults that copies have in practice are found, each with a seed that shows it again, and sound ones pass. */
+/**
+ * Objects with the faults that copies have in practice are found, each with a seed that shows it again, and sound ones
+ * pass.
+ */
 class CopySimulationTests {
 
     interface Accounts {

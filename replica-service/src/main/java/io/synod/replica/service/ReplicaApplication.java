@@ -11,8 +11,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /**
- * Starts the replica service: an acceptor, a proposer and a learner under one id, which are one node with one loop and one
- * UDP port. The type of a message chooses the role, and what one says to another stays inside. A client beside that node takes values.
+ * Starts the replica service: an acceptor, a proposer and a learner under one id, which are one node with one loop and
+ * one UDP port. The type of a message chooses the role, and what one says to another stays inside. A client beside that
+ * node takes values.
  */
 @SpringBootConfiguration
 @EnableAutoConfiguration

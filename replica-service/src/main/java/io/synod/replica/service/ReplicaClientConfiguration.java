@@ -73,7 +73,10 @@ class ReplicaClientConfiguration {
         };
     }
 
-    /** The second port gets the address, limits and TLS of the first, which only the factory itself can give to a connector. */
+    /**
+     * The second port gets the address, limits and TLS of the first, which only the factory itself can give to a
+     * connector.
+     */
     @Bean
     @ConditionalOnProperty("paxos.client.http-port")
     TomcatServletWebServerFactory webServerWithSecondPort(PropertyValues properties) {

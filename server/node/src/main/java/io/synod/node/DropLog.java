@@ -71,8 +71,8 @@ final class DropLog implements AutoCloseable {
 
     private static void rejected(RejectReason reason, long more) {
         switch (reason) {
-            // These rejections occur whenever a node starts: a sender that is not admitted is asked for a token, and its
-            // answer may arrive late or twice.
+            // These rejections occur whenever a node starts: a sender that is not admitted is asked for a token, and
+            // its answer may arrive late or twice.
             case NOT_ADMITTED, LEFT_INCARNATION, TOKEN -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case CLUSTER -> log.warn(
                     "Rejected {} datagrams since the last such line: cluster. Their senders have another"
@@ -85,7 +85,8 @@ final class DropLog implements AutoCloseable {
             case OLD_MEMBERSHIP, UNNAMED_LOG -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case ENDED_LOG ->
                     log.warn("Rejected {} datagrams since the last such line: ended_log. Their senders are of a"
-                            + " former log (paxos.cluster.continues). Proposers and clients leave it by themselves; stop"
+                            + " former log (paxos.cluster.continues). Proposers and clients leave it by"
+                            + " themselves; stop"
                             + " acceptors that stay in it", more);
             case OTHER_LOG ->
                     log.warn("Rejected {} datagrams since the last such line: other_log. Their senders are of another"

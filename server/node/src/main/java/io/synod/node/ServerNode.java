@@ -53,8 +53,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with the roles that its properties name: its stores, its socket and its loop. It needs no framework and opens no HTTP
- * port; a service puts HTTP in front of the parts that this class hands out. Several nodes may run in one JVM.
+ * A node with the roles that its properties name: its stores, its socket and its loop. It needs no framework and opens
+ * no HTTP port; a service puts HTTP in front of the parts that this class hands out. Several nodes may run in one JVM.
  *
  * <pre>{@code
  * try (ServerNode node = ServerNode.start(Map.of("paxos.role", "replica", "paxos.cluster.replica-count", "1"))) {
@@ -148,8 +148,8 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /**
-     * Opens a node's stores, binds its socket and starts its loop. The node calls other learners over plain HTTP, with the token of
-     * {@code paxos.security.http-token-file} if that is set.
+     * Opens a node's stores, binds its socket and starts its loop. The node calls other learners over plain HTTP, with
+     * the token of {@code paxos.security.http-token-file} if that is set.
      *
      * @param properties the properties under {@code paxos}, by their names
      * @throws ConfigurationException if a property is unknown or wrong
@@ -201,7 +201,8 @@ public final class ServerNode implements AutoCloseable {
 
     /**
      * Opens a node's stores, for a caller that carries the datagrams in its own way. That caller binds the socket, runs
-     * {@link #loop}, and then calls {@link #loopStarted}; at the end it calls {@link #loopStops}, ends the loop, and closes the node. If this method throws, no store stays open.
+     * {@link #loop}, and then calls {@link #loopStarted}; at the end it calls {@link #loopStops}, ends the loop, and
+     * closes the node. If this method throws, no store stays open.
      *
      * @param calls how the node calls other learners
      * @throws ConfigurationException if a property is wrong
@@ -260,7 +261,8 @@ public final class ServerNode implements AutoCloseable {
             Throwable failure = loop().failure();
             if (failure != null) {
                 log.error(
-                        "The loop at UDP {} has failed: the node no longer takes part in the cluster until it is restarted",
+                        "The loop at UDP {} has failed: the node no longer takes part in the cluster until it"
+                                + " is restarted",
                         core.description().udp().bind(), failure);
             }
         });
@@ -286,8 +288,8 @@ public final class ServerNode implements AutoCloseable {
     }
 
     /**
-     * Stops the node in good order, and closes its socket and stores. It waits up to 5 s for a loop that {@link #start} started.
-     * Closing a node again does nothing.
+     * Stops the node in good order, and closes its socket and stores. It waits up to 5 s for a loop that {@link #start}
+     * started. Closing a node again does nothing.
      */
     @Override
     public synchronized void close() {

@@ -44,7 +44,9 @@ class ClusterInOneJvmTests {
         }
     }
 
-    /** The replica that dies is the one that asked for trims. Without trims the acceptors would be full four times over. */
+    /**
+     * The replica that dies is the one that asked for trims. Without trims the acceptors would be full four times over.
+     */
     @Test
     void noReplicaThatDiesStopsTheOthers() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, REPLICAS, "acceptor.storage=memory",

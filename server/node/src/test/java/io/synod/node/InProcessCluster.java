@@ -137,7 +137,10 @@ public final class InProcessCluster implements AutoCloseable {
         running.remove(name);
     }
 
-    /** Stops a node so that it sends nothing more, as one that is killed. Its stores are closed in good order all the same. */
+    /**
+     * Stops a node so that it sends nothing more, as one that is killed. Its stores are closed in good order all the
+     * same.
+     */
     public void crash(String name) {
         EventLoop loop = node(name).loop();
         assertThat(loop.execute((_, _) -> {

@@ -6,12 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A node whose peers never answer. It and they are at ports that the system chose, and it keeps all in memory unless told otherwise. */
+/**
+ * A node whose peers never answer. It and they are at ports that the system chose, and it keeps all in memory unless
+ * told otherwise.
+ */
 public final class LoneNode {
 
     private LoneNode() {}
 
-    /** Returns properties from pairs such as {@code role=acceptor}, which leave out {@code paxos.}; a later pair wins. */
+    /**
+     * Returns properties from pairs such as {@code role=acceptor}, which leave out {@code paxos.}; a later pair wins.
+     */
     public static Map<String, String> properties(String... pairs) {
         Map<String, String> properties = new LinkedHashMap<>();
         for (String pair : pairs) {

@@ -24,8 +24,8 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.DefaultResourceLoader;
 
 /**
- * Follows {@code paxos.learner.client-services}, so that client-services come and go while a learner runs. The files of the
- * configuration are read again when the list is asked for, at most once a second. Thread-safe.
+ * Follows {@code paxos.learner.client-services}, so that client-services come and go while a learner runs. The files of
+ * the configuration are read again when the list is asked for, at most once a second. Thread-safe.
  */
 public final class ClientServices implements Supplier<List<PeerAddress>> {
 

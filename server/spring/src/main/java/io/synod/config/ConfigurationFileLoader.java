@@ -29,8 +29,8 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
- * Reads configuration files as commands do ({@link TextFile}), and hands their text to Spring's own loaders. Without it properties are read
- * as Latin-1, and a mistake in YAML is a page of stack trace.
+ * Reads configuration files as commands do ({@link TextFile}), and hands their text to Spring's own loaders. Without it
+ * properties are read as Latin-1, and a mistake in YAML is a page of stack trace.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class ConfigurationFileLoader implements PropertySourceLoader {
@@ -77,8 +77,9 @@ final class ConfigurationFileLoader implements PropertySourceLoader {
     }
 
     /**
-     * Spring makes a property with an empty text of a map without entries, such as {@code security: {}}, and a service would
-     * refuse that property as unknown. An empty text that stands in the file is no plain string: it has its origin.
+     * Spring makes a property with an empty text of a map without entries, such as {@code security: {}}, and a service
+     * would refuse that property as unknown. An empty text that stands in the file is no plain string: it has its
+     * origin.
      */
     private static PropertySource<?> withoutEmptyMaps(PropertySource<?> document) {
         Map<String, Object> properties = new LinkedHashMap<>(((MapPropertySource) document).getSource());

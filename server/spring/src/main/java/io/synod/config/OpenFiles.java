@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keeps HTTP connections from taking all files that the process may open, since a store that cannot open one fails for good. */
+/**
+ * Keeps HTTP connections from taking all files that the process may open, since a store that cannot open one fails for
+ * good.
+ */
 final class OpenFiles {
 
     private static final int CONNECTIONS_MAX = 8_192;

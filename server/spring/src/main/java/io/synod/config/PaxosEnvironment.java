@@ -69,8 +69,9 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
     }
 
     /**
-     * Anyone who reaches the HTTP port can submit, trim and change log levels: so it stays on this host, as the datagrams do,
-     * unless it asks for tokens. What is not set is the loopback, by the defaults that all services share.
+     * Anyone who reaches the HTTP port can submit, trim and change log levels: so it stays on this host, as the
+     * datagrams do, unless it asks for tokens. What is not set is the loopback, by the defaults that all services
+     * share.
      */
     private static void requireHttpGuarded(Environment environment, String property,
             PropertyValues properties) {
@@ -94,7 +95,10 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
         }
     }
 
-    /** Returns the properties under {@code paxos} as Spring finds them in all of its sources, with placeholders filled in. */
+    /**
+     * Returns the properties under {@code paxos} as Spring finds them in all of its sources, with placeholders filled
+     * in.
+     */
     public static PropertyValues bind(Environment environment) {
         Binder binder = Binder.get(environment);
         Map<String, String> found = new LinkedHashMap<>();

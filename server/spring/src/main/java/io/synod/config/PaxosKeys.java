@@ -16,8 +16,8 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Refuses a property under {@code paxos} that no service knows, in whatever source it stands: file, command line, system
- * property or environment. (Spring's own check leaves the environment out.)
+ * Refuses a property under {@code paxos} that no service knows, in whatever source it stands: file, command line,
+ * system property or environment. (Spring's own check leaves the environment out.)
  */
 final class PaxosKeys {
 

@@ -8,7 +8,9 @@ import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Runs the application of a service. What keeps it from starting is told in one line by {@link StartFailureReporter}. */
+/**
+ * Runs the application of a service. What keeps it from starting is told in one line by {@link StartFailureReporter}.
+ */
 public final class ServiceRunner {
 
     /** {@code EX_CONFIG} of sysexits. */
@@ -20,8 +22,8 @@ public final class ServiceRunner {
     private ServiceRunner() {}
 
     /**
-     * Starts the application; with a wrong configuration this process ends with exit status 78, and with 2 where it is taken for the
-     * command line.
+     * Starts the application; with a wrong configuration this process ends with exit status 78, and with 2 where it is
+     * taken for the command line.
      */
     public static void run(Class<?> application, String... arguments) {
         if (isCommand(arguments)) {
@@ -53,7 +55,8 @@ public final class ServiceRunner {
         AtomicBoolean begun = new AtomicBoolean();
         return between -> {
             if (begun.compareAndSet(false, true)) {
-                // This thread alone keeps the process alive meanwhile. The caller's class loader ends with the web server.
+                // This thread alone keeps the process alive meanwhile. The caller's class loader ends with the web
+                // server.
                 Thread thread = Thread.ofPlatform().name("restart").daemon(false).inheritInheritableThreadLocals(false)
                         .unstarted(() -> restart(context, between, application, arguments));
                 thread.setContextClassLoader(application.getClassLoader());

@@ -26,7 +26,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Says in one line on standard error why a service does not start, when it is something that its user can fix: a
- * property, a port that is taken, a store, or a directory that cannot be written. It goes there and not to the log, since a wrong configuration is found before there is one.
+ * property, a port that is taken, a store, or a directory that cannot be written. It goes there and not to the log,
+ * since a wrong configuration is found before there is one.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StartFailureReporter implements SpringBootExceptionReporter {

@@ -1,4 +1,7 @@
-/** How a service finds its configuration, and says why it cannot start. {@link io.synod.cluster.PaxosProperties} declares the properties. */
+/**
+ * How a service finds its configuration, and says why it cannot start. {@link io.synod.cluster.PaxosProperties}
+ * declares the properties.
+ */
 @NullMarked
 package io.synod.config;
 

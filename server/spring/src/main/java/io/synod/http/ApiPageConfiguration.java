@@ -9,7 +9,10 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Configuration(proxyBeanMethods = false)
 public class ApiPageConfiguration implements WebMvcConfigurer {
 
-    /** The page's own files, some of which the console has too; what a wildcard stands for is looked for below the location. */
+    /**
+     * The page's own files, some of which the console has too; what a wildcard stands for is looked for below the
+     * location.
+     */
     private static final String[] FILES = {"/console/api.*", "/console/*.css", "/console/*.svg"};
 
     private static final String[] PAGES = {"/api.html", "/openapi.json"};

@@ -23,8 +23,8 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExcep
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /**
- * Answers what Spring refuses before a call sees it (a path, method, content type or body that is none of ours) as a problem of
- * ours (RFC 9457), which says what was wrong and what is allowed, whatever the request says that it accepts.
+ * Answers what Spring refuses before a call sees it (a path, method, content type or body that is none of ours) as a
+ * problem of ours (RFC 9457), which says what was wrong and what is allowed, whatever the request says that it accepts.
  */
 @RestControllerAdvice
 public final class ProblemAdvice extends ResponseEntityExceptionHandler {

@@ -24,8 +24,8 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * The health components that every node has. Liveness asks only for what a restart of this process may fix, and for
- * commits, without which an acceptor votes no more: it heeds only the status DOWN ({@code synod-defaults.yml}). Readiness
- * does not ask for a quorum, since all members of a cluster would go unready together.
+ * commits, without which an acceptor votes no more: it heeds only the status DOWN ({@code synod-defaults.yml}).
+ * Readiness does not ask for a quorum, since all members of a cluster would go unready together.
  */
 public final class NodeHealth {
 
@@ -50,7 +50,10 @@ public final class NodeHealth {
         };
     }
 
-    /** Component {@code transport}: whether the socket is there, what datagrams are sealed with, and whose name is not resolved. */
+    /**
+     * Component {@code transport}: whether the socket is there, what datagrams are sealed with, and whose name is not
+     * resolved.
+     */
     public static HealthIndicator transport(UdpTransport transport, KeyFollower keys) {
         UdpEndpoint endpoint = transport.endpoint();
         return () -> {
@@ -77,8 +80,9 @@ public final class NodeHealth {
     }
 
     /**
-     * Component {@code storage}: whether what is written becomes durable, where, and how much room is left. DOWN if a commit of the
-     * node failed; OUT_OF_SERVICE if a store beside did, whose role stops, while others of the node continue; DAMAGED if one is that.
+     * Component {@code storage}: whether what is written becomes durable, where, and how much room is left. DOWN if a
+     * commit of the node failed; OUT_OF_SERVICE if a store beside did, whose role stops, while others of the node
+     * continue; DAMAGED if one is that.
      */
     public static HealthIndicator storage(NodeViews views, StorageEngine storage, List<StoreProbe> stores) {
         return () -> {
@@ -120,14 +124,17 @@ public final class NodeHealth {
     }
 
     /**
-     * Component {@code membership}: whether the cluster can count on this node. An acceptor that lost what it knew does not vote
-     * until it has rejoined; one whose log is not formed yet only waits for the others, as they do for it.
+     * Component {@code membership}: whether the cluster can count on this node. An acceptor that lost what it knew does
+     * not vote until it has rejoined; one whose log is not formed yet only waits for the others, as they do for it.
      */
     public static HealthIndicator membership(NodeViews views) {
         return () -> upWithout(views.absences());
     }
 
-    /** Component {@code removal}: out of service where the node was removed from the cluster, so that its log has an end. */
+    /**
+     * Component {@code removal}: out of service where the node was removed from the cluster, so that its log has an
+     * end.
+     */
     public static HealthIndicator removal(NodeViews views) {
         return () -> upWithout(views.removals());
     }

@@ -26,8 +26,8 @@ import org.springframework.integration.dsl.IntegrationFlow;
 import org.springframework.messaging.MessageChannel;
 
 /**
- * Binds a {@link ServerNode} to Spring. The node takes its properties from the environment, and its datagrams pass through Spring
- * Integration. A service imports this configuration, and adds HTTP and meters for the roles that it has.
+ * Binds a {@link ServerNode} to Spring. The node takes its properties from the environment, and its datagrams pass
+ * through Spring Integration. A service imports this configuration, and adds HTTP and meters for the roles that it has.
  */
 @Configuration(proxyBeanMethods = false)
 @Import({NodeObservabilityConfiguration.class, HttpConfiguration.class})

@@ -5,8 +5,9 @@ import io.synod.udp.integration.UdpBatchInboundAdapter;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the node when everything else is there, and stops it before anything else goes. The inbound adapter does not start by
- * itself, since Spring would start it along with the first consumer that depends on it, before the others have subscribed.
+ * Starts the node when everything else is there, and stops it before anything else goes. The inbound adapter does not
+ * start by itself, since Spring would start it along with the first consumer that depends on it, before the others have
+ * subscribed.
  */
 final class NodeLifecycle implements SmartLifecycle {
 

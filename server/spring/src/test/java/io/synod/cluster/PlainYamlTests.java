@@ -42,7 +42,8 @@ class PlainYamlTests {
     @ParameterizedTest
     @ValueSource(strings = {
             "paxos:\n  cluster:\n    name: orders\n    acceptors: 127.0.0.1:12700,127.0.0.1:12701\n",
-            "paxos:\n    cluster:\n        acceptors:\n        - a:1\n        - b:2\n        learners:\n          - c:3\n",
+            "paxos:\n    cluster:\n        acceptors:\n        - a:1\n        - b:2\n        learners:\n     "
+                    + "     - c:3\n",
             "paxos.cluster:\n  name: a\npaxos.cluster.host: h\n",
             "---\n# remark\na: 1 # one\n\n\nb: 'x # y' # z\nc: \"x: \\\"y\\\" \\\\ \\n\"\n",
             "a: [x:1, 'y, z', \"w\"]\nb: []\nc: {}\nd:\ne: ~\nf: null\n",

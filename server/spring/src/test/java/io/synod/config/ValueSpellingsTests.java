@@ -11,7 +11,9 @@ import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.util.unit.DataSize;
 
-/** Configurations were written for Spring Boot's converters, so every spelling that those read must mean the same here. */
+/**
+ * Configurations were written for Spring Boot's converters, so every spelling that those read must mean the same here.
+ */
 class ValueSpellingsTests {
 
     private static final ConversionService SPRING = ApplicationConversionService.getSharedInstance();

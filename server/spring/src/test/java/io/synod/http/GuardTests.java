@@ -136,7 +136,8 @@ class GuardTests {
                 : new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens", token)), System::nanoTime);
         List<String> origins = List.of("https://console.example");
         Guard guard = Guard.ofService(tokens, origins, List.of("learner-0.synod.internal"));
-        new CallFilter(new CallServer(Api.TABLE, guard, List.of()), origins, new MockEnvironment()).doFilter(request, response,
+        new CallFilter(new CallServer(Api.TABLE, guard, List.of()), origins, new MockEnvironment()).doFilter(request,
+                response,
                 new MockFilterChain());
         return response;
     }
@@ -211,7 +212,8 @@ class GuardTests {
         });
 
         try (Logged logged = new Logged(AuditTrail.NAME)) {
-            new CallFilter(new CallServer(Api.TABLE, guard, List.of(trim)), List.of(), new MockEnvironment()).doFilter(request,
+            new CallFilter(new CallServer(Api.TABLE, guard, List.of(trim)), List.of(), new MockEnvironment()).doFilter(
+                    request,
                     new MockHttpServletResponse(), new MockFilterChain());
 
             assertThat(logged.lines()).singleElement().asString().matches(Pattern.quote("event=call who=ops"

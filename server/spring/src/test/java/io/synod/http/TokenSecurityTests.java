@@ -43,7 +43,8 @@ class TokenSecurityTests {
             String.join(",", entry("app", HttpRole.READER, READER), entry("feed", HttpRole.SUBMITTER, SUBMITTER),
                     entry("ops", HttpRole.OPERATOR, OPERATOR)))),
             System::nanoTime), List.of(), List.of());
-    private final CallFilter chain = new CallFilter(new CallServer(Api.TABLE, guard, List.of()), List.of(), new MockEnvironment());
+    private final CallFilter chain =
+            new CallFilter(new CallServer(Api.TABLE, guard, List.of()), List.of(), new MockEnvironment());
 
     private static String entry(String name, HttpRole role, String token) {
         return name + ":" + role.label() + ":" + HexFormat.of().formatHex(HttpToken.hashOf(token));

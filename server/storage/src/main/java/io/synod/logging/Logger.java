@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes to a {@link System.Logger}, so that a node brings no logging library into an application. In a line, each
- * <code>{}</code> stands for the next argument; an exception that is left over is logged with its stack trace. The JDK's own
- * formats would group the digits of instances, and drop apostrophes.
+ * <code>{}</code> stands for the next argument; an exception that is left over is logged with its stack trace. The
+ * JDK's own formats would group the digits of instances, and drop apostrophes.
  *
  * <p>It is a {@code System.Logger} itself, since the JDK then names its caller as the source of a line. Thread-safe.
  */

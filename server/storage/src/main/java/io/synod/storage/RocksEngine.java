@@ -34,13 +34,13 @@ import org.rocksdb.WriteOptions;
 /**
  * Wraps RocksDB for the stores of roles. The first column family holds the state records, among them the store's
  * identity and the mark of the last commit; a store adds other families as it needs them. A commit is one batch, synced
- * in the log of writes. An acceptor's log files are reused, so that a sync need not wait for a file to grow. Reuse needs
- * point-in-time recovery, which cuts the log at the first unreadable record; {@link StoreDirectory#reached} tells a
- * torn log from a damaged log, and a file beside the engine's directory names the last synced commit.
+ * in the log of writes. An acceptor's log files are reused, so that a sync need not wait for a file to grow. Reuse
+ * needs point-in-time recovery, which cuts the log at the first unreadable record; {@link StoreDirectory#reached} tells
+ * a torn log from a damaged log, and a file beside the engine's directory names the last synced commit.
  *
- * <p>A learner's log files are not reused, because a learner {@linkplain #addSorted adds sorted files}. Such a file takes a sequence
- * number that the log of writes skips, and a recovery of reused files may take that gap for the end of the log
- * (<a href="https://github.com/facebook/rocksdb/pull/12918">RocksDB's pull request 12918</a>).
+ * <p>A learner's log files are not reused, because a learner {@linkplain #addSorted adds sorted files}. Such a file
+ * takes a sequence number that the log of writes skips, and a recovery of reused files may take that gap for the end of
+ * the log (<a href="https://github.com/facebook/rocksdb/pull/12918">RocksDB's pull request 12918</a>).
  *
  * <p>One thread commits. Other threads may read {@link #db} meanwhile, and must finish before {@link #close}.
  */

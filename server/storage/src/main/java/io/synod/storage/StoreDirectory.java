@@ -282,7 +282,10 @@ public final class StoreDirectory implements AutoCloseable {
         StoreFiles.write(failed(), List.of("a commit failed: " + cause));
     }
 
-    /** Returns the free bytes on the disk of a directory, which need not exist yet. It works when no more files can be opened. */
+    /**
+     * Returns the free bytes on the disk of a directory, which need not exist yet. It works when no more files can be
+     * opened.
+     */
     public static long freeBytes(Path path) throws IOException {
         Path existing = path.toAbsolutePath();
         while (!Files.exists(existing) && existing.getParent() != null) {

@@ -18,7 +18,10 @@ import org.rocksdb.Status;
 
 class RocksEngineTests {
 
-    /** F06: only what found no room before anything was synced leaves the store as it was (fsync(2) may find none either). */
+    /**
+     * F06: only what found no room before anything was synced leaves the store as it was (fsync(2) may find none
+     * either).
+     */
     @ParameterizedTest
     @CsvSource({
             "NoSpace, While appending to file: /data/000012.log: No space left on device, true",

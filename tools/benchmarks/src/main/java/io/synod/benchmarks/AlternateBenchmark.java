@@ -21,7 +21,8 @@ import picocli.CommandLine.Unmatched;
 @Command(name = "alternate", footer = "Options of 'synod bench', such as -o 100, may follow all others.",
         description = {
                 "Compares two clusters that run already.",
-                "They may have different SYNOD_JAVA_OPTS, for example. Each gets a 'synod bench' of this checkout, and the two loads "
+                "They may have different SYNOD_JAVA_OPTS, for example. Each gets a 'synod bench' of this checkout, and"
+                        + " the two loads "
                         + "take turns of half a second."
         })
 final class AlternateBenchmark extends TestbedBenchmark {

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 
 /** {@code tools/benchmarks/run connections}. */
 @Command(name = "connections", description = {
-        "Measures how many bytes acceptors receive and send for a value, with one load spread over 1, 10 and 100 connections.",
+        "Measures how many bytes acceptors receive and send for a value, with one load spread over 1, 10 and 100"
+                + " connections.",
         "Each connection is a client of the library with a socket of its own, and only appends."
 })
 final class ConnectionsBenchmark extends ClusterBenchmark {

@@ -15,8 +15,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a learner's WebSocket from the present on, counts the values, and sums up what came in which order. Binary frames are read
- * by the library's reader. The library reads no JSON, so those frames, one for each value, are counted as they are.
+ * Follows a learner's WebSocket from the present on, counts the values, and sums up what came in which order. Binary
+ * frames are read by the library's reader. The library reads no JSON, so those frames, one for each value, are counted
+ * as they are.
  */
 final class CountingReader implements AutoCloseable {
 

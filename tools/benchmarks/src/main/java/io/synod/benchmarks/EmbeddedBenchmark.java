@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
 
 /** {@code tools/benchmarks/run embedded}. */
 @Command(name = "embedded", description = {
-        "Measures the start and the memory of a single embedded node, and compares three members with embedded JGroups-raft.",
+        "Measures the start and the memory of a single embedded node, and compares three members with embedded"
+                + " JGroups-raft.",
         "Callers in the process of the leader put and get by turns in a replicated map. "
                 + "Run it under network/within for the MTU of Ethernet. Needs Linux."
 })
@@ -57,11 +58,13 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
     private List<ClusterBenchmark.Storage> storages = List.of();
 
     @Option(names = "--gets", paramLabel = "linearizable|local", split = ",", defaultValue = "linearizable,local",
-            description = "Whether a quorum confirms each get, or the leader answers it alone. Default: ${DEFAULT-VALUE}.")
+            description = "Whether a quorum confirms each get, or the leader answers it alone. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private List<Gets> gets = List.of();
 
     @Option(names = "--turns", paramLabel = "N",
-            description = "How often each system is measured at each load; 0 for the single node alone. Default: ${DEFAULT-VALUE}.")
+            description = "How often each system is measured at each load; 0 for the single node alone. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int turns = 9;
 
     @Mixin
@@ -106,7 +109,10 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
                 Results.median(starts, start -> Long.parseLong(start[1])));
     }
 
-    /** Both clusters stay up and take turns at each load, because the speed of a machine and its disk drifts within a minute. */
+    /**
+     * Both clusters stay up and take turns at each load, because the speed of a machine and its disk drifts within a
+     * minute.
+     */
     private void measureMembers(Path parent, ClusterBenchmark.Storage storage, Results results)
             throws IOException, InterruptedException {
         try (Testbed testbed = new Testbed(parent)) {
@@ -123,7 +129,9 @@ final class EmbeddedBenchmark extends TestbedBenchmark {
         }
     }
 
-    /** Starts the members of a system, and runs every load once, so that their JVMs have compiled the code of all loads. */
+    /**
+     * Starts the members of a system, and runs every load once, so that their JVMs have compiled the code of all loads.
+     */
     private List<Child> startWarm(Testbed testbed, String system, int port, ClusterBenchmark.Storage storage)
             throws IOException, InterruptedException {
         List<Child> members = new ArrayList<>();

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code tools/benchmarks/run flood-cost}. */
 @Command(name = "flood-cost", description = {
         "Measures a sealed cluster under a flood of hostile datagrams.",
-        "In the control the same datagrams go to a socket that nobody reads, so they cost processor time and nothing else."
+        "In the control the same datagrams go to a socket that nobody reads, so they cost processor time and"
+                + " nothing else."
 })
 final class FloodCostBenchmark extends ClusterBenchmark {
 

@@ -69,7 +69,9 @@ final class LibraryBenchmark extends ClusterBenchmark {
         }
     }
 
-    /** A new copy of an object reads the log from its beginning, which a learner in memory no longer has after a load. */
+    /**
+     * A new copy of an object reads the log from its beginning, which a learner in memory no longer has after a load.
+     */
     private void renewIfInMemory(BenchCluster cluster) throws IOException, InterruptedException {
         if (isInMemory()) {
             cluster.renew();

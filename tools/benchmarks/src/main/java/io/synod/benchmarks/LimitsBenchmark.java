@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
 /** {@code tools/benchmarks/run limits}. */
 @Command(name = "limits", description = {
         "Compares a cluster with what this machine allows.",
-        "The floor of 'synod bench' is processes that only seal, send and sync the same bytes. The floor of POST is the same "
+        "The floor of 'synod bench' is processes that only seal, send and sync the same bytes. The floor of POST"
+                + " is the same "
                 + "service answering without the cluster. It also measures the start, the first seconds, memory and "
                 + "/ws/submit. For Linux."
 })

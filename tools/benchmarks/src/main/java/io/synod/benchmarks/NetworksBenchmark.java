@@ -15,14 +15,17 @@ import picocli.CommandLine.Unmatched;
 /** {@code tools/benchmarks/run networks}. */
 @Command(name = "networks", description = {
         "Compares Synod with JGroups-raft on networks with the MTU of Ethernet.",
-        "It runs 'peers' on each, in a network namespace of its own. The usual run takes 40 minutes. Needs root, iproute2, "
+        "It runs 'peers' on each, in a network namespace of its own. The usual run takes 40 minutes. Needs"
+                + " root, iproute2, "
                 + "and for far and lossy gcc, iptables and libnetfilter-queue-dev."
 }, footer = "Options of 'peers', such as --turns 1 or --replicas 3, may follow all others.")
 final class NetworksBenchmark implements Callable<Integer> {
 
     private static final String SLOW_LOADS = "--storage durable --points 1x64,1000x1024,2x1048576";
 
-    /** A network, with the options of the script {@code within} that make it and those of {@code peers} that load it. */
+    /**
+     * A network, with the options of the script {@code within} that make it and those of {@code peers} that load it.
+     */
     enum Network {
         NEAR("MTU 1,500", "", "--points 1x64,10x64,100x64,1000x64,100x1024"),
         FAR("80 ms round trip, 100 Mbit/s", " --delay 40 --mbit 100", SLOW_LOADS),

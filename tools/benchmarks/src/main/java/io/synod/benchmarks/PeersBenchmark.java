@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 /** {@code tools/benchmarks/run peers}. */
 @Command(name = "peers", description = {
         "Compares Synod with other replicated logs.",
-        "Each runs as three servers under one client; Synod as 'synod up' starts it, sealed. The usual run takes half an hour. "
+        "Each runs as three servers under one client; Synod as 'synod up' starts it, sealed. The usual run takes"
+                + " half an hour. "
                 + "In memory Aeron Cluster writes some gigabytes to /dev/shm."
 })
 final class PeersBenchmark extends ClusterBenchmark {
@@ -57,11 +58,13 @@ final class PeersBenchmark extends ClusterBenchmark {
     private List<Storage> storages = List.of();
 
     @Option(names = "--turns", paramLabel = "N",
-            description = "How often each system is started and measured, one after the other. Default: ${DEFAULT-VALUE}.")
+            description = "How often each system is started and measured, one after the other. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int turns = 3;
 
     @Option(names = "--seconds", paramLabel = "N",
-            description = "How long each point is under load, of which the last third is measured. Default: ${DEFAULT-VALUE}.")
+            description = "How long each point is under load, of which the last third is measured. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int seconds = 15;
 
     /** Runs one load on the system that is started. */

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code tools/benchmarks/run scrape-cost}. */
 @Command(name = "scrape-cost", description = {
         "Compares a cluster that is scraped with one that is not.",
-        "Every service is scraped each second, five times as often as deploy/prometheus/prometheus.yml asks for. Needs curl."
+        "Every service is scraped each second, five times as often as deploy/prometheus/prometheus.yml asks for."
+                + " Needs curl."
 })
 final class ScrapeCostBenchmark extends ClusterBenchmark {
 

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 /** {@code tools/benchmarks/run seal-cost}. */
 @Command(name = "seal-cost", description = {
         "Compares a sealed cluster with a plain one.",
-        "Each load begins with code that is not compiled yet, which takes seconds with one value under way: hence the long warm-up."
+        "Each load begins with code that is not compiled yet, which takes seconds with one value under way: hence the"
+                + " long warm-up."
 })
 final class SealCostBenchmark extends ClusterBenchmark {
 

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
 
 /** {@code tools/benchmarks/run streams}. */
 @Command(name = "streams", description = {
-        "Compares plain values, values with a stream, and conditional appends, and times the read of a short stream in a long log.",
+        "Compares plain values, values with a stream, and conditional appends, and times the read of a short stream in"
+                + " a long log.",
         "Three durable, sealed members run in this process. Run it under network/within for the MTU of Ethernet."
 })
 final class StreamsBenchmark extends TestbedBenchmark {

@@ -113,7 +113,10 @@ final class AcceptorStores {
         return checker.log().decided().members();
     }
 
-    /** Returns an instance of each membership that the cluster needs: the newest, and the one before until that is trimmed. */
+    /**
+     * Returns an instance of each membership that the cluster needs: the newest, and the one before until that is
+     * trimmed.
+     */
     long[] neededMemberships() {
         long start = members().newestStart();
         boolean isTrimmed = IntStream.range(0, stores.length)
@@ -121,14 +124,20 @@ final class AcceptorStores {
         return start == 1 || isTrimmed ? new long[] {start} : new long[] {start - 1, start};
     }
 
-    /** Returns whether an acceptor has the store with which it decides an instance, or will form the log with the one it has. */
+    /**
+     * Returns whether an acceptor has the store with which it decides an instance, or will form the log with the one it
+     * has.
+     */
     boolean isIntact(int acceptor, long instance) {
         // One that could not join the log before another forgot may never learn that all have noted it.
         return (usable[acceptor].isKnown() && members().votes(acceptor, usable[acceptor], instance))
                 || (members().at(instance) == null && acceptor < first && forgot.isEmpty());
     }
 
-    /** Returns how many more of the acceptors that decide an instance are intact than a quorum needs; negative if too few are. */
+    /**
+     * Returns how many more of the acceptors that decide an instance are intact than a quorum needs; negative if too
+     * few are.
+     */
     int spare(long instance, IntPredicate gone) {
         Quorums quorums = members().quorumsAt(instance);
         return intact(instance, gone) - Math.max(quorums.phase1(), quorums.phase2());
@@ -139,7 +148,10 @@ final class AcceptorStores {
                 .filter(acceptor -> isIntact(acceptor, instance) && !gone.test(acceptor)).count();
     }
 
-    /** Whether an acceptor may forget now. At least one member never does: with none left, nobody can tell a new log from the old. */
+    /**
+     * Whether an acceptor may forget now. At least one member never does: with none left, nobody can tell a new log
+     * from the old.
+     */
     boolean mayForget(int acceptor) {
         boolean mayHalt = forgetfulMax >= first;
         for (long instance : neededMemberships()) {

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes up what a user does with streams: labels, and appends whose conditions and moves are fresh, stale or just on the edge. */
+/**
+ * Makes up what a user does with streams: labels, and appends whose conditions and moves are fresh, stale or just on
+ * the edge.
+ */
 final class AppendMaker {
 
     private static final int CONSUMERS = 3;
@@ -46,7 +49,9 @@ final class AppendMaker {
         return streams > 0 && log.hasStreams() && random.chance(0.1) ? someStreams(1) : List.of();
     }
 
-    /** Returns a new append, one submitted lately with the same or newer conditions, or another append under its key. */
+    /**
+     * Returns a new append, one submitted lately with the same or newer conditions, or another append under its key.
+     */
     Attempt next() {
         List<Attempt> all = log.appends().all();
         Attempt before =

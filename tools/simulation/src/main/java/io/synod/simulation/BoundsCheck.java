@@ -17,8 +17,8 @@ import io.synod.simulation.world.Host;
 final class BoundsCheck {
 
     /**
-     * A node with more rounds in a second of simulated time than this, beyond those that datagrams cause, is polling. A leader that reads a long
-     * log in small pages has some 6,000: it waits before it asks for the next.
+     * A node with more rounds in a second of simulated time than this, beyond those that datagrams cause, is polling. A
+     * leader that reads a long log in small pages has some 6,000: it waits before it asks for the next.
      */
     private static final int IDLE_ROUNDS_A_SECOND_MAX = 10_000;
 
@@ -47,8 +47,8 @@ final class BoundsCheck {
     }
 
     /**
-     * A second of simulated time has passed: looks at what the roles of a host hold, which is too much work for every round,
-     * and whether it was busy without a cause.
+     * A second of simulated time has passed: looks at what the roles of a host hold, which is too much work for every
+     * round, and whether it was busy without a cause.
      */
     void secondPassed(Host host, HostedRoles hosted) {
         checkRoles(host, hosted);

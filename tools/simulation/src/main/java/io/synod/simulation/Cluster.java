@@ -343,7 +343,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         events.after(downNanos, () -> boot(host));
     }
 
-    /** A host that lost its store is set up with the present members. Empty acceptors with a former list would form a log of their own. */
+    /**
+     * A host that lost its store is set up with the present members. Empty acceptors with a former list would form a
+     * log of their own.
+     */
     private void configureAnew(Host host) {
         Membership newest = checker.log().decided().members().newest();
         roleFactory.startsAnew(host.type(), host.id(), newest == null ? layout : newest.layout());
@@ -354,7 +357,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         return gone != null && gone.id() == learner;
     }
 
-    /** All acceptors, which are down, lose their stores for good, and another log continues after an instance with the first members. */
+    /**
+     * All acceptors, which are down, lose their stores for good, and another log continues after an instance with the
+     * first members.
+     */
     private void continueAfter(long last) {
         Continuation former = Continuation.of(checker.logId(), last, roleFactory.continuation());
         trace.record("another log continues " + former);
@@ -422,7 +428,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         }
     }
 
-    /** An operator stops a node whose learner's store is damaged, has failed or is of another log, and replaces that store. */
+    /**
+     * An operator stops a node whose learner's store is damaged, has failed or is of another log, and replaces that
+     * store.
+     */
     private void replaceLearnerStore(Host host) {
         if (host.isUp()) {
             stop(host, 0);

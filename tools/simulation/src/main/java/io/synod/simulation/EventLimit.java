@@ -3,8 +3,8 @@ package io.synod.simulation;
 import io.synod.simulation.check.RunFailure;
 
 /**
- * Ends a run whose nodes answer each other without end. How many events are normal follows from how long users submit, so
- * the limit grows with simulated time up to there; while a run only waits for progress, it stays.
+ * Ends a run whose nodes answer each other without end. How many events are normal follows from how long users submit,
+ * so the limit grows with simulated time up to there; while a run only waits for progress, it stays.
  */
 final class EventLimit {
 

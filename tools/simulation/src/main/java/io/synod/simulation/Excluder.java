@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the learner that trims not to wait for another one: sometimes for one that was just taken down for long, and sometimes
- * for one that runs, which acceptors must refuse.
+ * Tells the learner that trims not to wait for another one: sometimes for one that was just taken down for long, and
+ * sometimes for one that runs, which acceptors must refuse.
  */
 final class Excluder {
 

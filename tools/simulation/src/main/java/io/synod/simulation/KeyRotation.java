@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a cluster whose datagrams are sealed, and an operator who rotates them in three steps: every host takes the new
- * key too, every host seals with it, every host drops the old one. A step goes from host to host, up or down, and the next
- * begins when all that are up use what they were given. Clients have the client keys.
+ * The keys of a cluster whose datagrams are sealed, and an operator who rotates them in three steps: every host takes
+ * the new key too, every host seals with it, every host drops the old one. A step goes from host to host, up or down,
+ * and the next begins when all that are up use what they were given. Clients have the client keys.
  */
 final class KeyRotation {
 

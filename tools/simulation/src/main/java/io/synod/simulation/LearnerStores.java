@@ -31,9 +31,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What learners store, and how one takes it over from another. What a learner delivers becomes durable in groups, one after
- * the other, as in its service. A crash leaves a prefix; a learner in memory loses everything. What became durable may turn
- * out to be damaged.
+ * What learners store, and how one takes it over from another. What a learner delivers becomes durable in groups, one
+ * after the other, as in its service. A crash leaves a prefix; a learner in memory loses everything. What became
+ * durable may turn out to be damaged.
  */
 final class LearnerStores {
 
@@ -167,7 +167,8 @@ final class LearnerStores {
     /**
      * Returns what a learner starts with. A store that refuses the start is replaced by an empty one.
      *
-     * @param misconfigured whether it is told to take over something else than the log does, so that it must deliver nothing
+     * @param misconfigured whether it is told to take over something else than the log does, so that it must deliver
+     *     nothing
      */
     LearnerRecovery start(int learner, StorageId fresh, boolean misconfigured) {
         Store store = stores[learner];
@@ -238,7 +239,9 @@ final class LearnerStores {
         }
     }
 
-    /** After a delay a part of what some other learner stores arrives, or nothing; repeats for as long as it is needed. */
+    /**
+     * After a delay a part of what some other learner stores arrives, or nothing; repeats for as long as it is needed.
+     */
     private void transfer(Host host, Learner learner) {
         unlessDown(host, random.between(1, TRANSFER_NANOS_MAX), () -> {
             int peer = random.between(0, stores.length - 1);
@@ -323,8 +326,8 @@ final class LearnerStores {
     }
 
     /**
-     * Lets a learner find a stored instance damaged in its next round, if it has stored any then and no other learner's store is
-     * damaged.
+     * Lets a learner find a stored instance damaged in its next round, if it has stored any then and no other learner's
+     * store is damaged.
      *
      * @param found takes the instance
      */
@@ -397,7 +400,9 @@ final class LearnerStores {
         return lent[learner] == null && (store == null || store.damage == null && !store.failed);
     }
 
-    /** An operator sees to the store of a learner that is down and was not well: it gets its own back, or an empty one. */
+    /**
+     * An operator sees to the store of a learner that is down and was not well: it gets its own back, or an empty one.
+     */
     void replace(int learner) {
         if (lent[learner] == null) {
             wipe(learner);
@@ -418,7 +423,10 @@ final class LearnerStores {
         return store == null ? 0 : store.through;
     }
 
-    /** All learners but one, which are down, lose their stores. Returns an instance at which a backup of that one may end. */
+    /**
+     * All learners but one, which are down, lose their stores. Returns an instance at which a backup of that one may
+     * end.
+     */
     long keepOnlyBackupOf(int learner) {
         for (int other = 0; other < stores.length; other++) {
             if (other != learner) {
@@ -443,7 +451,10 @@ final class LearnerStores {
         }
     }
 
-    /** Returns whether another learner of the same log that is up has what a learner needs next, or a snapshot that covers it. */
+    /**
+     * Returns whether another learner of the same log that is up has what a learner needs next, or a snapshot that
+     * covers it.
+     */
     boolean anyGives(Learner learner) {
         for (int peer = 0; peer < stores.length; peer++) {
             Store store = stores[peer];

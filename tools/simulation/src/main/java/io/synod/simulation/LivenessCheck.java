@@ -146,7 +146,10 @@ final class LivenessCheck {
         return change == null ? unaware() : change;
     }
 
-    /** The last change of members must become complete, and those that were told to rejoin must come in, if learners hold the log. */
+    /**
+     * The last change of members must become complete, and those that were told to rejoin must come in, if learners
+     * hold the log.
+     */
     private @Nullable String openChange() {
         long delivering = Arrays.stream(learners()).filter(id -> !gone.test(id) && !checker.isStopped(id)).count();
         if (delivering < Math.max(1, settings.trimMin()) || Arrays.stream(learners()).anyMatch(this::isLost)) {
@@ -190,7 +193,9 @@ final class LivenessCheck {
         return null;
     }
 
-    /** Whether acceptors have trimmed what a learner needs, and no other learner has it, since all lost their stores. */
+    /**
+     * Whether acceptors have trimmed what a learner needs, and no other learner has it, since all lost their stores.
+     */
     private boolean isLost(int learner) {
         for (HostedRoles roles : hostedRoles) {
             if (roles.learner() != null && roles.learner().id() == learner) {
@@ -211,8 +216,9 @@ final class LivenessCheck {
     }
 
     /**
-     * An acceptor votes if it came into the log with the store that it has, and was not removed; otherwise it stays out and gives the
-     * reason. One whose commit failed may not know it yet: its node holds back what it sends, which is checked there.
+     * An acceptor votes if it came into the log with the store that it has, and was not removed; otherwise it stays out
+     * and gives the reason. One whose commit failed may not know it yet: its node holds back what it sends, which is
+     * checked there.
      */
     void checkEnd() {
         for (HostedRoles roles : hostedRoles) {

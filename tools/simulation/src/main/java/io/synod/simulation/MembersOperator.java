@@ -20,12 +20,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds, removes, moves and exchanges nodes of every role at random moments, through the proposer that leads. It takes no
- * care of its own: it removes the last proposer or learner that works as readily as any, and by mistake names addresses
- * where nobody is and nodes that were never started. The leader must refuse what would do harm.
+ * Adds, removes, moves and exchanges nodes of every role at random moments, through the proposer that leads. It takes
+ * no care of its own: it removes the last proposer or learner that works as readily as any, and by mistake names
+ * addresses where nobody is and nodes that were never started. The leader must refuse what would do harm.
  *
- * <p>An acceptor or a learner that has left runs on, or is emptied once it may be switched off (rule M10), and can be added
- * again. In a cluster of replicas all this happens to whole replicas.
+ * <p>An acceptor or a learner that has left runs on, or is emptied once it may be switched off (rule M10), and can be
+ * added again. In a cluster of replicas all this happens to whole replicas.
  */
 final class MembersOperator implements ChangeRequest.Listener {
 
@@ -200,8 +200,8 @@ final class MembersOperator implements ChangeRequest.Listener {
     }
 
     /**
-     * One proposer or learner comes, goes, is exchanged, or is said to be elsewhere, so that what a learner held counts no
-     * more until it reports again (rule M21). One that has gone runs on, as one that nobody has switched off yet.
+     * One proposer or learner comes, goes, is exchanged, or is said to be elsewhere, so that what a learner held counts
+     * no more until it reports again (rule M21). One that has gone runs on, as one that nobody has switched off yet.
      */
     private void exchange(MembersView view, NodeType type, List<Place> put, List<NodeId> removed) {
         Host chosen = any(all(type));
@@ -228,7 +228,10 @@ final class MembersOperator implements ChangeRequest.Listener {
         return "moved:" + random.between(1, 65_535);
     }
 
-    /** Sometimes empties a node that is no member, unless members can still come that it belongs to; returns whether it does. */
+    /**
+     * Sometimes empties a node that is no member, unless members can still come that it belongs to; returns whether it
+     * does.
+     */
     private boolean emptyIfItMayGo(Host host, MembersView view) {
         boolean empties = host.isUp() && view.members().number() > 1 && proposed <= view.members().number()
                 && random.chance(0.7);

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts that an operator has left with a wrong configuration or an old build. Such a node may stop and say why, which
- * no other may. The operator then corrects it, and restarts it.
+ * The hosts that an operator has left with a wrong configuration or an old build. Such a node may stop and say why,
+ * which no other may. The operator then corrects it, and restarts it.
  */
 final class Mistakes {
 

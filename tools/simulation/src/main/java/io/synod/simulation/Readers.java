@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Read at learners at random moments. Each read must see all that was decided before it began (rules M11 to M13), of which what
- * was delivered anywhere or acknowledged to a client is a part.
+ * Read at learners at random moments. Each read must see all that was decided before it began (rules M11 to M13), of
+ * which what was delivered anywhere or acknowledged to a client is a part.
  */
 final class Readers {
 

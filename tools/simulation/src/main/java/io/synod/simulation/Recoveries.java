@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the cluster at random moments, and begins another log from what the learners have, as {@code synod recover} does
- * where too many acceptors are lost. Sometimes the log continues from one learner's backup instead, which ends earlier.
- * Some proposers and clients survive, and must find the new log by themselves. Some survivors hang until that log has
- * decided values.
+ * Stops the cluster at random moments, and begins another log from what the learners have, as {@code synod recover}
+ * does where too many acceptors are lost. Sometimes the log continues from one learner's backup instead, which ends
+ * earlier. Some proposers and clients survive, and must find the new log by themselves. Some survivors hang until that
+ * log has decided values.
  */
 final class Recoveries {
 
@@ -70,7 +70,10 @@ final class Recoveries {
         resting = true;
     }
 
-    /** Does nothing where no learner that runs, and will belong to the cluster, has any of the log, or the store of one is not well. */
+    /**
+     * Does nothing where no learner that runs, and will belong to the cluster, has any of the log, or the store of one
+     * is not well.
+     */
     private void recoverIfPossible() {
         List<Host> learners = learners();
         if (!checker.isFormed() || !learnerStores.areAllWell() || held(learners) == 0) {

@@ -74,7 +74,10 @@ final class RoleFactory {
         return continuation;
     }
 
-    /** Nodes that start from now on are configured for another log, which takes this over and begins with the first members. */
+    /**
+     * Nodes that start from now on are configured for another log, which takes this over and begins with the first
+     * members.
+     */
     void continueWith(Continuation former, int level) {
         continuedLevel = level;
         continuation = former;
@@ -154,7 +157,10 @@ final class RoleFactory {
                 null, null, null, roles.client(client(index), random.fork("client")));
     }
 
-    /** An acceptor, a learner or a replica is started anew, to be added: from then on it knows the present members and itself. */
+    /**
+     * An acceptor, a learner or a replica is started anew, to be added: from then on it knows the present members and
+     * itself.
+     */
     void startsAnew(NodeType type, int id, ClusterLayout members) {
         startedAnew.put(NodeId.of(type, id), with(type, id, members));
     }

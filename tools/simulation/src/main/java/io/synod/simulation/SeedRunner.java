@@ -42,7 +42,8 @@ public final class SeedRunner {
     }
 
     /**
-     * Runs {@code count} seeds from {@code firstSeed} on; after a failure it begins no other, unless it is to keep going.
+     * Runs {@code count} seeds from {@code firstSeed} on; after a failure it begins no other, unless it is to keep
+     * going.
      *
      * @param listener takes each result, one at a time, in no particular order
      * @return the results of all seeds that were run
@@ -79,7 +80,10 @@ public final class SeedRunner {
         return totals;
     }
 
-    /** A run that fills the heap fails by its seed, so that it can be replayed and the results of the other seeds are kept. */
+    /**
+     * A run that fills the heap fails by its seed, so that it can be replayed and the results of the other seeds are
+     * kept.
+     */
     private Result run(Options options) {
         try {
             return Simulation.run(options, roles, null, false);

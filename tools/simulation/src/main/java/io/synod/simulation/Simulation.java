@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: a cluster under faults for a while, which then heals and must make progress. Everything that happens follows from
- * the options, which follow from the seed. Single-threaded; runs do not disturb each other.
+ * One run: a cluster under faults for a while, which then heals and must make progress. Everything that happens follows
+ * from the options, which follow from the seed. Single-threaded; runs do not disturb each other.
  */
 public final class Simulation {
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets learners' disks fill up, their stores fail, and learners start on the store of another log, at random moments until it is
- * stopped. An operator sees to the last two after a while.
+ * Lets learners' disks fill up, their stores fail, and learners start on the store of another log, at random moments
+ * until it is stopped. An operator sees to the last two after a while.
  */
 final class StoreNemesis {
 

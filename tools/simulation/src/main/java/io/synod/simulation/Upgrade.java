@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator restarts one host after the other with a build that speaks the newest protocol level too, goes back on some,
- * and has the level raised when all run the new build. By mistake one host may keep the old build.
+ * An operator restarts one host after the other with a build that speaks the newest protocol level too, goes back on
+ * some, and has the level raised when all run the new build. By mistake one host may keep the old build.
  */
 final class Upgrade {
 

@@ -165,7 +165,10 @@ final class User {
         host.execute((nowNanos, effects) -> submit(target, lane, submissions, nowNanos));
     }
 
-    /** Submits a value under a key, if the client is up: a new value, one submitted lately, or another value under its key. */
+    /**
+     * Submits a value under a key, if the client is up: a new value, one submitted lately, or another value under its
+     * key.
+     */
     private void submitKeyed() {
         Client target = client;
         if (target == null) {

@@ -41,7 +41,10 @@ final class WireTap {
     private final LinkPool pool =
             new LinkPool(1, ProtocolLimits.DATAGRAM_BYTES_MAX, Long.MAX_VALUE / 2, new Uncounted());
 
-    /** By receiver: the far end of a link that loses nothing, so it has each message when its last fragment first leaves. */
+    /**
+     * By receiver: the far end of a link that loses nothing, so it has each message when its last fragment first
+     * leaves.
+     */
     private final Map<NodeId, Link> links = new LinkedHashMap<>();
 
     private long incarnation;

@@ -72,8 +72,8 @@ public final class ProposerMutants {
     }
 
     /**
-     * Not broken: it does not learn from beacons which rounds were used, so a restarted proposer begins with round 1 again
-     * and only learns of them by preemptions.
+     * Not broken: it does not learn from beacons which rounds were used, so a restarted proposer begins with round 1
+     * again and only learns of them by preemptions.
      */
     public static Roles drawsLowRounds() {
         return new Roles() {

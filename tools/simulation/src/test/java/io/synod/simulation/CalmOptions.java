@@ -35,7 +35,8 @@ final class CalmOptions {
     }
 
     /**
-     * Returns options of a cluster that has two clients and decides one instance after the other, so that new members take over in the next.
+     * Returns options of a cluster that has two clients and decides one instance after the other, so that new members
+     * take over in the next.
      *
      * @param storedInstancesMax how many instances an acceptor stores
      * @param spares how many acceptors run beside the members
@@ -46,7 +47,10 @@ final class CalmOptions {
                 storedInstancesMax, 2, new MemberOptions(spares, spareLearners, 0, 1));
     }
 
-    /** Returns the options of {@link #ofChanges} with a spare acceptor and learner, where so many learners must hold what is trimmed. */
+    /**
+     * Returns the options of {@link #ofChanges} with a spare acceptor and learner, where so many learners must hold
+     * what is trimmed.
+     */
     static Options ofOperations(ClusterLayout layout, int trimMin) {
         Options changes = ofChanges(layout, 1 << 20, 1, 1);
         ClusterOptions it = changes.cluster();

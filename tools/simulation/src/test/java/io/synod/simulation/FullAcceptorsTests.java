@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The only learner is gone for good, so that nothing is trimmed, and acceptors are full. They take another learner all the same, which frees them
- * (rule M25).
+ * The only learner is gone for good, so that nothing is trimmed, and acceptors are full. They take another learner all
+ * the same, which frees them (rule M25).
  */
 class FullAcceptorsTests {
 

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Acceptors 3 and 4 replace 0 and 1, which do not notice. With a proposer that did not notice either, and learns how far the log is, they could
- * decide again what the new members decided (rule M3); with a learner, let a read miss it (rules M11 and M12).
+ * Acceptors 3 and 4 replace 0 and 1, which do not notice. With a proposer that did not notice either, and learns how
+ * far the log is, they could decide again what the new members decided (rule M3); with a learner, let a read miss it
+ * (rules M11 and M12).
  */
 class MissedChangeTests {
 
@@ -99,7 +100,10 @@ class MissedChangeTests {
         assertThat(readsWaitingWithoutFormerMembers(ProposerMutants.takesAChangeForCompleteAtOnce())).isOne();
     }
 
-    /** The only learner misses the change, and the former members are switched off as soon as the leader says that they may be. */
+    /**
+     * The only learner misses the change, and the former members are switched off as soon as the leader says that they
+     * may be.
+     */
     private static int readsWaitingWithoutFormerMembers(Roles roles) {
         Missed missed = new Missed(roles);
         missed.run.cut(missed.run.without(List.of(missed.learner)), List.of(missed.learner), 2_000 * MILLIS);
@@ -175,7 +179,10 @@ class MissedChangeTests {
             run.run(1_000 * MILLIS);
         }
 
-        /** Acceptor 2 has trimmed all that the former members decided, the change included, and is then heard by them alone. */
+        /**
+         * Acceptor 2 has trimmed all that the former members decided, the change included, and is then heard by them
+         * alone.
+         */
         void memberRestarts() {
             Host member = run.host("acceptor-2");
             List<Host> missing = List.of(former.getFirst(), former.getLast(), proposer, client);

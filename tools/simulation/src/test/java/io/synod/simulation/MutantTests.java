@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutantTests {
 
     /**
-     * The seed that is tried first, for the mutants that the first seeds do not catch. If that seed no longer catches its
-     * mutant, all other seeds are still tried, and the test prints the seed to enter here.
+     * The seed that is tried first, for the mutants that the first seeds do not catch. If that seed no longer catches
+     * its mutant, all other seeds are still tried, and the test prints the seed to enter here.
      */
     private static final Map<String, Integer> LIKELY_SEEDS = Map.of(
             "forgets its promise on restart", 8,

@@ -47,8 +47,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws messages of every type that a role may be given. Fields are drawn from few values, so that messages meet each other
- * in the same instances, ballots and sessions; sometimes from the ends of their ranges.
+ * Draws messages of every type that a role may be given. Fields are drawn from few values, so that messages meet each
+ * other in the same instances, ballots and sessions; sometimes from the ends of their ranges.
  */
 final class RandomMessages {
 

@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Acceptors 0 and 2 decide a value, then acceptor 0 loses its store and rejoins. A learner that lacks the value reads, and hears only acceptor 0 and
- * acceptor 1, which lacks it too (rule M13).
+ * Acceptors 0 and 2 decide a value, then acceptor 0 loses its store and rejoins. A learner that lacks the value reads,
+ * and hears only acceptor 0 and acceptor 1, which lacks it too (rule M13).
  */
 class ReadWhileRejoiningTests {
 

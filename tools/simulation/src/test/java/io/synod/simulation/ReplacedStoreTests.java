@@ -13,8 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * An acceptor lost its store and is put in its own place again. Before the new members take over the leader dies, and the next one hears
- * only this acceptor and another: the new store cannot tell what the lost one accepted among the former members (rule M5).
+ * An acceptor lost its store and is put in its own place again. Before the new members take over the leader dies, and
+ * the next one hears only this acceptor and another: the new store cannot tell what the lost one accepted among the
+ * former members (rule M5).
  */
 class ReplacedStoreTests {
 

@@ -25,10 +25,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Golden scenarios: scripts of commands, each followed by its effects in a cluster without random faults. Run with
  * {@code -Dsynod.scenarios.rewrite=true} the transcripts are written again, to be reviewed as a diff.
  *
- * <p>A line that begins with {@code >} is a command: {@code cluster ACCEPTORS PROPOSERS LEARNERS disk|memory} comes first, then
- * {@code run MILLIS}, {@code submit VALUES}, {@code crash HOST MILLIS}, {@code lose HOST MILLIS} (a crash that also destroys the
- * store), {@code rejoin HOST} (its acceptor is told to), {@code stop HOST MILLIS}, {@code pause HOST MILLIS}, {@code cut HOST HOST
- * MILLIS} (one way). Lines that begin with {@code #} are comments; all others are the transcript.
+ * <p>A line that begins with {@code >} is a command: {@code cluster ACCEPTORS PROPOSERS LEARNERS disk|memory} comes
+ * first, then {@code run MILLIS}, {@code submit VALUES}, {@code crash HOST MILLIS}, {@code lose HOST MILLIS} (a crash
+ * that also destroys the store), {@code rejoin HOST} (its acceptor is told to), {@code stop HOST MILLIS},
+ * {@code pause HOST MILLIS}, {@code cut HOST HOST MILLIS} (one way). Lines that begin with {@code #} are comments; all
+ * others are the transcript.
  */
 class ScenarioTests {
 
@@ -126,7 +127,10 @@ class ScenarioTests {
             return made;
         }
 
-        /** Leaves out lines that do not matter for the order of events, all but the first of a run of no-ops, and fractions of milliseconds. */
+        /**
+         * Leaves out lines that do not matter for the order of events, all but the first of a run of no-ops, and
+         * fractions of milliseconds.
+         */
         private void note(String line) {
             boolean isFurtherNoOp = line.contains(NO_OP) && transcript.getLast().contains(NO_OP);
             if (!isFurtherNoOp && !line.contains("GapRepaired") && !line.contains("Registered[")

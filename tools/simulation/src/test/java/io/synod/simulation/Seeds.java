@@ -1,6 +1,9 @@
 package io.synod.simulation;
 
-/** How many of a test's random runs this build makes. The POM sets the share: a part in the first tier, all in the long tier. */
+/**
+ * How many of a test's random runs this build makes. The POM sets the share: a part in the first tier, all in the long
+ * tier.
+ */
 public final class Seeds {
 
     private static final int PERCENT = Integer.getInteger("synod.simulation.percent", 100);

@@ -54,7 +54,9 @@ class SimulationTests {
         assertThat(totals.halted()).isZero();
     }
 
-    /** What a log takes over from one whose acceptors are lost stays as it was, and clients that run on find their way. */
+    /**
+     * What a log takes over from one whose acceptors are lost stays as it was, and clients that run on find their way.
+     */
     @Test
     void nothingGoesWrongWhereOtherLogsContinue() {
         SeedRunner recoveries =
@@ -91,7 +93,10 @@ class SimulationTests {
         assertThat(totals.faults().wrongBatches).isPositive();
     }
 
-    /** Appends hold exactly where their streams are unchanged and remembered, and users are told so (rules T1 to T5, T7, T8, T11). */
+    /**
+     * Appends hold exactly where their streams are unchanged and remembered, and users are told so (rules T1 to T5, T7,
+     * T8, T11).
+     */
     @Test
     void nothingGoesWrongWhereAppendsHaveConditions() {
         SeedRunner streams =

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A closed loop of values over lines of 100 Mbit/s with a queue of 256 KB, in datagrams of Ethernet. Progress is demanded
- * while the loss lasts. All times are simulated; the checkers of every run verify the rest.
+ * A closed loop of values over lines of 100 Mbit/s with a queue of 256 KB, in datagrams of Ethernet. Progress is
+ * demanded while the loss lasts. All times are simulated; the checkers of every run verify the rest.
  */
 class SlowLineTests {
 
@@ -22,8 +22,9 @@ class SlowLineTests {
     private static final long LINE_BYTES_PER_SECOND = 12_500_000;
 
     /**
-     * What a run did. The share of the line counts only what was delivered under load. The bytes that were sent are counted
-     * once the last value has arrived too, because the values under way would otherwise be a third of a slow run's figure.
+     * What a run did. The share of the line counts only what was delivered under load. The bytes that were sent are
+     * counted once the last value has arrived too, because the values under way would otherwise be a third of a slow
+     * run's figure.
      */
     private record Outcome(double lineShare, double repeatedShare, double sentPerValueByte, long elections) {}
 

@@ -10,8 +10,8 @@ import io.synod.simulation.world.Host;
 import org.junit.jupiter.api.Test;
 
 /**
- * A leader dies when one acceptor alone has accepted its last value, and the next leader was elected without that acceptor. No value comes
- * any more, but reads would wait for that instance (rule M14).
+ * A leader dies when one acceptor alone has accepted its last value, and the next leader was elected without that
+ * acceptor. No value comes any more, but reads would wait for that instance (rule M14).
  */
 class UndecidedAcceptTests {
 

@@ -13,8 +13,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Holds answers against {@code openapi.json}. A call is named as there, such as {@code PUT /api/checkpoints/{instance}}. This class is stricter
- * than the description, which lets later versions add members: an object must have no member that its schema does not name.
+ * Holds answers against {@code openapi.json}. A call is named as there, such as
+ * {@code PUT /api/checkpoints/{instance}}. This class is stricter than the description, which lets later versions add
+ * members: an object must have no member that its schema does not name.
  */
 final class ApiDescription {
 

@@ -34,7 +34,8 @@ class ApiDescriptionTests {
             201 | application/json | {"index":1}               | required property 'instance'
             201 | application/json | {"instance":"1"}          | integer expected
             201 | application/json | {"instance":1,"other":1}  | property 'other' is not defined
-            409 | application/problem+json | {"title":"t","status":409,"conflicts":[{"stream":"s"}]} | required property 'actual'
+            409 | application/problem+json | {"title":"t","status":409,"conflicts":[{"stream":"s"}]} | required \
+            property 'actual'
             """)
     void anAnswerThatDiffersIsFound(int status, String type, String body, String words) {
         assertThatThrownBy(() -> api.requireAnswer("POST /api/appends", status, type, body))

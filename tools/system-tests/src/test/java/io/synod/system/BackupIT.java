@@ -91,7 +91,10 @@ class BackupIT {
         return Long.parseLong(said.replaceFirst("(?s).* up to instance (\\d+);.*", "$1"));
     }
 
-    /** What a learner sets aside lists no checksums, as the backups of earlier versions do not: the learner's program checks it. */
+    /**
+     * What a learner sets aside lists no checksums, as the backups of earlier versions do not: the learner's program
+     * checks it.
+     */
     private static void requireSetAside(ProcessCluster cluster, String log) throws IOException {
         Path aside;
         try (Stream<Path> files = Files.list(cluster.synod().data().resolve("store/learner-0"))) {
@@ -208,8 +211,8 @@ class BackupIT {
     }
 
     /**
-     * Kills acceptors 0 and 2 so that acceptor 1 alone accepts a value, which no client submits again. Values flow meanwhile, since a leader
-     * soon stops proposing without a quorum.
+     * Kills acceptors 0 and 2 so that acceptor 1 alone accepts a value, which no client submits again. Values flow
+     * meanwhile, since a leader soon stops proposing without a quorum.
      */
     private static void loseQuorumUnderLoad(ProcessCluster cluster) {
         AtomicLong acknowledged = new AtomicLong();

@@ -32,16 +32,24 @@ class BadConfigurationIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            duplicate address   | acceptor | --paxos.cluster.acceptors=127.0.0.1:1,127.0.0.1:1,127.0.0.1:3 | paxos.cluster.acceptors[1]
+            duplicate address   | acceptor | --paxos.cluster.acceptors=127.0.0.1:1,127.0.0.1:1,127.0.0.1:3 | \
+            paxos.cluster.acceptors[1]
             id not configured   | acceptor | --paxos.id=3                                                 | paxos.id
             negative id         | learner  | --paxos.id=-1                                                | paxos.id
-            impossible quorum   | proposer | --paxos.quorum.phase1=1                                      | paxos.quorum.phase1
-            quorum too large    | learner  | --paxos.quorum.trim=2                                        | paxos.quorum.trim
-            unknown property    | replica  | --paxos.cluster.acceptor-cuont=3                             | paxos.cluster.acceptor-cuont
-            value too large     | client   | --paxos.limits.value-bytes-max=1GB                           | paxos.limits.value-bytes-max
-            open to other hosts | acceptor | --server.address=0.0.0.0                                     | server.address
-            plain is not open   | acceptor | --server.address=0.0.0.0 --paxos.security.allow-plaintext=true | server.address
-            token without hash  | learner  | --paxos.security.tokens=ops:operator                         | paxos.security.tokens[0]
+            impossible quorum   | proposer | --paxos.quorum.phase1=1                                      | \
+            paxos.quorum.phase1
+            quorum too large    | learner  | --paxos.quorum.trim=2                                        | \
+            paxos.quorum.trim
+            unknown property    | replica  | --paxos.cluster.acceptor-cuont=3                             | \
+            paxos.cluster.acceptor-cuont
+            value too large     | client   | --paxos.limits.value-bytes-max=1GB                           | \
+            paxos.limits.value-bytes-max
+            open to other hosts | acceptor | --server.address=0.0.0.0                                     | \
+            server.address
+            plain is not open   | acceptor | --server.address=0.0.0.0 --paxos.security.allow-plaintext=true | \
+            server.address
+            token without hash  | learner  | --paxos.security.tokens=ops:operator                         | \
+            paxos.security.tokens[0]
             not a number        | acceptor | --paxos.id=zero                                              | paxos.id
             """)
     void oneLineNamesThePropertyAndTheExitStatusIsNotZero(String what, String role, String arguments, String property)

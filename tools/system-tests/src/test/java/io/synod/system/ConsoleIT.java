@@ -17,8 +17,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.openqa.selenium.Keys;
 
 /**
- * The console in a real browser, on a real cluster: it shows what is submitted, says what is down, and recovers. With the
- * system property {@code synod.screenshots} it leaves pictures of its states in that directory.
+ * The console in a real browser, on a real cluster: it shows what is submitted, says what is down, and recovers. With
+ * the system property {@code synod.screenshots} it leaves pictures of its states in that directory.
  */
 @Tag(Tags.CONSOLE)
 @Isolated("the page calls slow services unhealthy")

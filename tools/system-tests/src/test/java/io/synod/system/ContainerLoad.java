@@ -11,8 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Steady load on a cluster of containers, until closed: a few threads submit values, each with a text of its own and one after the other, to
- * a client-service, and turn to the next one when it does not answer. Writes down what was submitted and acknowledged.
+ * Steady load on a cluster of containers, until closed: a few threads submit values, each with a text of its own and
+ * one after the other, to a client-service, and turn to the next one when it does not answer. Writes down what was
+ * submitted and acknowledged.
  */
 final class ContainerLoad implements AutoCloseable {
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What callers of a {@link Counter} saw, and whether one order explains it: each outcome says where its call stands, so the order is known, and it
- * must agree with the times. Thread-safe.
+ * What callers of a {@link Counter} saw, and whether one order explains it: each outcome says where its call stands, so
+ * the order is known, and it must agree with the times. Thread-safe.
  */
 final class CounterHistory {
 

@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the services bring along, by the bill of materials (CycloneDX) in each jar: it names every library there, and each has
- * a licence that is known here. Leaves a list of them in {@code tools/system-tests/target/dependencies.md}.
+ * What the services bring along, by the bill of materials (CycloneDX) in each jar: it names every library there, and
+ * each has a licence that is known here. Leaves a list of them in {@code tools/system-tests/target/dependencies.md}.
  */
 @Tag(Tags.INSTALL)
 class DependenciesIT {
@@ -31,7 +31,9 @@ class DependenciesIT {
     private static final String LIBRARIES = "BOOT-INF/lib/";
     private static final List<String> SERVICES = List.of("acceptor", "proposer", "learner", "client", "replica");
 
-    /** Those that let the project be handed on under its own licence. Of several that a library offers one is enough. */
+    /**
+     * Those that let the project be handed on under its own licence. Of several that a library offers one is enough.
+     */
     private static final Set<String> LICENCES = Set.of("Apache-2.0", "MIT", "MIT-0", "BSD-2-Clause", "BSD-3-Clause",
             "CC0-1.0", "EPL-2.0", "ISC", "Unicode-3.0");
 

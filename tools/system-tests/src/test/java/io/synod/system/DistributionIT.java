@@ -28,7 +28,10 @@ class DistributionIT {
     private static final Duration UNPACKED_MAX = Duration.ofMinutes(1);
     private static final long BYTES_MAX = 130_000_000;
 
-    /** The tests share one unpacked archive and its cache, since the first start from a new place prepares for half a minute. */
+    /**
+     * The tests share one unpacked archive and its cache, since the first start from a new place prepares for half a
+     * minute.
+     */
     @TempDir
     private static Path home;
 

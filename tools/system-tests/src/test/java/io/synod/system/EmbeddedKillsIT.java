@@ -72,7 +72,10 @@ class EmbeddedKillsIT {
         }
     }
 
-    /** Puts a value, or with null gets it; returns whether the call was answered. A key that is gone counts as version 0. */
+    /**
+     * Puts a value, or with null gets it; returns whether the call was answered. A key that is gone counts as version
+     * 0.
+     */
     private boolean call(KeyValueMembers members, int id, @Nullable String put) {
         long begunNanos = System.nanoTime();
         if (put != null) {

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A leader that is gone, halted or cut off is replaced, and does no harm when it comes back (F10, rules S7, S8, L1). */
+/**
+ * A leader that is gone, halted or cut off is replaced, and does no harm when it comes back (F10, rules S7, S8, L1).
+ */
 @Tag(Tags.FAULTS)
 @Isolated("it counts elections")
 class FailoverIT {
@@ -28,7 +30,9 @@ class FailoverIT {
     @TempDir
     private Path directory;
 
-    /** Acceptors that are halted are missed by all proposers at once, which all ask for leadership when they come back. */
+    /**
+     * Acceptors that are halted are missed by all proposers at once, which all ask for leadership when they come back.
+     */
     @Test
     void threeProposersThatDuelSettleOnOneLeader() {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "3", "--learners", "2")) {

@@ -16,11 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Sends the hostile datagrams of the benchmark {@code flood-cost} to the local cluster that the benchmark has started. Its arguments
- * are the directory in which the cluster's {@code data} lies, and the cluster's port offset.
+ * Sends the hostile datagrams of the benchmark {@code flood-cost} to the local cluster that the benchmark has started.
+ * Its arguments are the directory in which the cluster's {@code data} lies, and the cluster's port offset.
  *
- * <p>The line {@code flood} on standard input begins a flood of the cluster, and the line {@code control} one of a socket that nobody
- * reads. The next line ends the flood, and the sender prints a numbered line about it.
+ * <p>The line {@code flood} on standard input begins a flood of the cluster, and the line {@code control} one of a
+ * socket that nobody reads. The next line ends the flood, and the sender prints a numbered line about it.
  */
 final class FloodSender {
 

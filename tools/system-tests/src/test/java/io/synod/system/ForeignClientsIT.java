@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Applications that share no code with Synod, a script of Python and a page in a browser, read 100,000 values, are cut off at
- * random twenty times, go on by instance and index, and end with each value once and in order (rule S8, fault F22). Others submit,
- * are cut off as often, and have each value in the log once.
+ * Applications that share no code with Synod, a script of Python and a page in a browser, read 100,000 values, are cut
+ * off at random twenty times, go on by instance and index, and end with each value once and in order (rule S8, fault
+ * F22). Others submit, are cut off as often, and have each value in the log once.
  */
 @Tag(Tags.API)
 class ForeignClientsIT {

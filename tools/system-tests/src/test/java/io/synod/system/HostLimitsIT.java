@@ -71,7 +71,8 @@ class HostLimitsIT {
                 ip link set lo up
                 mount -t tmpfs -o ro none "$1"
                 cd "$1/.."
-                SYNOD_BUILD=skip SYNOD_JAVA_OPTS="-Djava.io.tmpdir=$1" exec "$0" run replica-0 --paxos.cluster.replica-count=1
+                SYNOD_BUILD=skip SYNOD_JAVA_OPTS="-Djava.io.tmpdir=$1" exec "$0" run replica-0 \
+                --paxos.cluster.replica-count=1
                 """, Synod.root().resolve("synod").toString(), temporary.toString()));
         assertThat(ended.exit()).isEqualTo(1);
         assertThat(ended.output()).doesNotContain("\tat ")

@@ -91,7 +91,9 @@ class HostileDatagramsIT {
         }
     }
 
-    /** One kind at a time, to a sealed cluster that has nothing else to do: what is wrong is what it is counted under. */
+    /**
+     * One kind at a time, to a sealed cluster that has nothing else to do: what is wrong is what it is counted under.
+     */
     @Test
     void eachKindIsCountedUnderItsReasonInASealedCluster() {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--proposers", "2", "--learners", "2");
@@ -142,7 +144,8 @@ class HostileDatagramsIT {
                         ports));
                 widenToAllServices(ports, cluster, hostile);
                 beganNanos.set(System.nanoTime());
-                // A client whose port is new to all. Where the flood takes most of the processors, that lasts tens of seconds.
+                // A client whose port is new to all. Where the flood takes most of the processors, that lasts tens of
+                // seconds.
                 cluster.synod().run("submit", "--deadline", "100s", "stranger").requireOk();
                 assertThat(flood.isDone()).as("the flood is over").isFalse();
                 strangerHeard.set(true);
@@ -177,9 +180,9 @@ class HostileDatagramsIT {
     }
 
     /**
-     * Adds one service after another to a flood, until all keep their known sources apart. A service does so only above 5,000
-     * refused datagrams a second, and until then it reads every datagram. If all services read at once, they can leave the sender
-     * too little processor time to reach that rate.
+     * Adds one service after another to a flood, until all keep their known sources apart. A service does so only above
+     * 5,000 refused datagrams a second, and until then it reads every datagram. If all services read at once, they can
+     * leave the sender too little processor time to reach that rate.
      */
     private static void widenToAllServices(List<Integer> ports, ProcessCluster cluster, HostileDatagrams hostile) {
         // The client-service has nothing to do, so it has no known source.
@@ -214,8 +217,8 @@ class HostileDatagramsIT {
     }
 
     /**
-     * Where the flood takes the processors the leader may have been elected anew, but what acceptors have promised is its ballot,
-     * in its own life.
+     * Where the flood takes the processors the leader may have been elected anew, but what acceptors have promised is
+     * its ballot, in its own life.
      */
     private static void requireOwnBallot(ProcessCluster cluster) {
         Await.until("acceptors have promised the leader's ballot", SOON, () -> {

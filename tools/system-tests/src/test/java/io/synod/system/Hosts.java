@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A desk and hosts from 10.0.0.1 on. Each has a network namespace and directories of its own, and only a bridge at the desk joins them, so
- * nothing leaves this machine. Scripts stand in for {@code ssh}, {@code scp} and {@code systemctl}. The programs are those of the checkout,
- * so {@code dpkg} has nothing to do.
+ * A desk and hosts from 10.0.0.1 on. Each has a network namespace and directories of its own, and only a bridge at the
+ * desk joins them, so nothing leaves this machine. Scripts stand in for {@code ssh}, {@code scp} and {@code systemctl}.
+ * The programs are those of the checkout, so {@code dpkg} has nothing to do.
  */
 final class Hosts implements AutoCloseable {
 
@@ -76,7 +76,9 @@ final class Hosts implements AutoCloseable {
         }
     }
 
-    /** Starts one replica at the desk, and keeps its classes. With them each later start takes less than half the time. */
+    /**
+     * Starts one replica at the desk, and keeps its classes. With them each later start takes less than half the time.
+     */
     private void makeClassCache() {
         ok("""
                 mkdir ../training && cd ../training

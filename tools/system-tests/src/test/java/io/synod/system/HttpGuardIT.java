@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
-/** A cluster that all hosts reach over HTTP, and that lets only those do something who have a token. What it tries it finds by itself. */
+/**
+ * A cluster that all hosts reach over HTTP, and that lets only those do something who have a token. What it tries it
+ * finds by itself.
+ */
 @Tag(Tags.SECURITY)
 @Isolated("wrong tokens are counted over time")
 class HttpGuardIT {

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A value with an {@code Idempotency-Key} is delivered once, wherever it is retried and whoever was killed (rule S8). */
+/**
+ * A value with an {@code Idempotency-Key} is delivered once, wherever it is retried and whoever was killed (rule S8).
+ */
 @Tag(Tags.API)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IdempotencyIT {

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 import org.testcontainers.DockerClientFactory;
 
-/** The images that the project's Dockerfile makes: of the sources in the long tier, otherwise of the archive of this build. */
+/**
+ * The images that the project's Dockerfile makes: of the sources in the long tier, otherwise of the archive of this
+ * build.
+ */
 final class Images {
 
     private static final Duration BUILD_MAX = Duration.ofMinutes(10);
@@ -30,7 +33,8 @@ final class Images {
     /** Builds the images of some services, as {@code synod-acceptor} and so on; quick when nothing has changed. */
     static void build(List<String> services) {
         Path context = COMPILE ? Synod.root() : contextWithArchive();
-        // All images begin with this stage. What follows it is mostly the training of one JVM, so the images are made side by side.
+        // All images begin with this stage. What follows it is mostly the training of one JVM, so the images are made
+        // side by side.
         dockerBuild(context, "--target", "build");
         services.parallelStream().forEach(
                 service -> dockerBuild(context, "--build-arg", "SERVICE=" + service, "--tag", "synod-" + service));

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
-/** The cluster's key is rotated under load, with an acceptor down in the middle of it: nothing is lost, and nothing stands still. */
+/**
+ * The cluster's key is rotated under load, with an acceptor down in the middle of it: nothing is lost, and nothing
+ * stands still.
+ */
 @Tag(Tags.SECURITY)
 @Isolated("it bounds the longest pause")
 class KeyRotationIT {
@@ -126,7 +129,10 @@ class KeyRotationIT {
         return (int) Double.parseDouble(gauge.group(1));
     }
 
-    /** Submits lines by one command from before the rotation to its end, some at a time, and looks how long each time takes. */
+    /**
+     * Submits lines by one command from before the rotation to its end, some at a time, and looks how long each time
+     * takes.
+     */
     private static final class Load {
 
         private final ProcessCluster cluster;

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Lines from one submitter arrive once each and in order, whoever is killed meanwhile; acceptors remember in memory (rules S7, S8, S10, L1). */
+/**
+ * Lines from one submitter arrive once each and in order, whoever is killed meanwhile; acceptors remember in memory
+ * (rules S7, S8, S10, L1).
+ */
 @Tag(Tags.FAULTS)
 @Isolated("the leader must still lead when it is killed")
 class KillsIT {

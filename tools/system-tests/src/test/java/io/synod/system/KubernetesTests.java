@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The manifests for Kubernetes: each field is one of the API, and what refers to something else finds it. No Kubernetes is
- * needed for that, and none is proved by it to take them.
+ * The manifests for Kubernetes: each field is one of the API, and what refers to something else finds it. No Kubernetes
+ * is needed for that, and none is proved by it to take them.
  */
 class KubernetesTests {
 
@@ -156,7 +156,10 @@ class KubernetesTests {
         }
     }
 
-    /** A set that was made without a strategy has the fields of the default one, which the API refuses beside another type. */
+    /**
+     * A set that was made without a strategy has the fields of the default one, which the API refuses beside another
+     * type.
+     */
     @Test
     void aSetThatHadTheDefaultStrategyTakesAnother() throws IOException {
         JsonNode set = documents(DIRECTORY.resolve("acceptor.yaml")).stream()

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Learners that come after acceptors have trimmed what they need (F20), and those that come back with what they kept. */
+/**
+ * Learners that come after acceptors have trimmed what they need (F20), and those that come back with what they kept.
+ */
 @Tag(Tags.MEMBERS)
 class LateLearnerIT {
 

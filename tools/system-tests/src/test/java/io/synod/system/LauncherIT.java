@@ -54,7 +54,10 @@ class LauncherIT {
         assertThat(synod.run("stop").requireOk().out()).contains("nothing to stop");
     }
 
-    /** With few processors the first command has not started all processes yet, so both commands want to start the others. */
+    /**
+     * With few processors the first command has not started all processes yet, so both commands want to start the
+     * others.
+     */
     private static Synod.Result upDuringUp(Synod synod) {
         Await.until("the first process is started", Duration.ofMinutes(2),
                 () -> Files.exists(synod.data().resolve("run/learner-0.pid")));

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the script {@code synod} builds, and how it starts Java: in a checkout made up here, whose Java and Maven only note how they were called. */
+/**
+ * What the script {@code synod} builds, and how it starts Java: in a checkout made up here, whose Java and Maven only
+ * note how they were called.
+ */
 class LauncherScriptTests {
 
     private static final String LIB = "my synod/deploy/distribution/target/programs/lib/";
@@ -169,7 +172,10 @@ class LauncherScriptTests {
         assertThat(notes("maven").lines()).hasSize(3);
     }
 
-    /** After a pull and before a build. The command line was part of the client-service, and in version 0.1 another class. */
+    /**
+     * After a pull and before a build. The command line was part of the client-service, and in version 0.1 another
+     * class.
+     */
     @Test
     void aClusterOfTheBuildBeforeIsStoppedByItsOwnCommandLine() throws Exception {
         Path earlier = temporary.resolve("my synod/client-service/target/launch/synod-client-service-1-exec.jar");

@@ -301,7 +301,8 @@ class LibraryIT {
             assertThat(second.fencingNumber()).isGreaterThan(first.fencingNumber());
             second.close();
 
-            // The other process's release may not be in the log yet. Nobody renews this lease, as if its process had died.
+            // The other process's release may not be in the log yet. Nobody renews this lease, as if its process had
+            // died.
             Lease silent = here.tryAcquire("orders", SOON, Duration.ofMillis(500), false);
             Lease heir = there.acquire("orders");
             assertThat(Objects.requireNonNull(silent).isHeld()).isFalse();

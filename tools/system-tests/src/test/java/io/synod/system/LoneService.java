@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A service of a cluster that the test starts by itself, in the place of one that is down: with the cluster's configuration,
- * ports, store and log, and with what the test says beside them, such as keys of its own.
+ * A service of a cluster that the test starts by itself, in the place of one that is down: with the cluster's
+ * configuration, ports, store and log, and with what the test says beside them, such as keys of its own.
  */
 final class LoneService implements AutoCloseable {
 

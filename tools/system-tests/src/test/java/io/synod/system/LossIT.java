@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A fifth of the datagrams to the acceptors is lost: nothing is lost or doubled, and nothing stalls for a second (F11). */
+/**
+ * A fifth of the datagrams to the acceptors is lost: nothing is lost or doubled, and nothing stalls for a second (F11).
+ */
 @Tag(Tags.FAULTS)
 @Isolated("it bounds the longest stall")
 class LossIT {

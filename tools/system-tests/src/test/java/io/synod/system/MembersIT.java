@@ -159,7 +159,10 @@ class MembersIT {
         }
     }
 
-    /** The first replica runs on. Commands that are sent to it must not take its log for the whole, and others turn to a member. */
+    /**
+     * The first replica runs on. Commands that are sent to it must not take its log for the whole, and others turn to a
+     * member.
+     */
     private void requireRemoved(ProcessCluster cluster, String replica) {
         Await.until(replica + " is not ready", Duration.ofSeconds(30),
                 () -> cluster.get(replica, "/actuator/health/readiness").status() == 503);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Dashboards and alert rules: well-formed, documented, and each of their queries answered by a Prometheus that scrapes a
- * cluster under load.
+ * Dashboards and alert rules: well-formed, documented, and each of their queries answered by a Prometheus that scrapes
+ * a cluster under load.
  */
 @Tag(Tags.CONSOLE)
 @Tag(Tags.MAIN_PATH)

@@ -144,7 +144,10 @@ class ProceduresIT {
         return values(hosts.ok("synod tail" + CLUSTER));
     }
 
-    /** Everything that was acknowledged stands in the log of each learner, once, in order, and at the instance that was told. */
+    /**
+     * Everything that was acknowledged stands in the log of each learner, once, in order, and at the instance that was
+     * told.
+     */
     private void requireKept(List<String> acknowledged, int... learners) {
         assertThat(acknowledged).isNotEmpty();
         for (int learner : learners) {

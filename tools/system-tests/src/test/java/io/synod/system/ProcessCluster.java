@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A cluster of real processes, started by {@code synod up} at ports of its own. Processes are named as in the launcher's
- * files, such as {@code acceptor-0}.
+ * A cluster of real processes, started by {@code synod up} at ports of its own. Processes are named as in the
+ * launcher's files, such as {@code acceptor-0}.
  */
 final class ProcessCluster implements AutoCloseable {
 
@@ -42,7 +42,10 @@ final class ProcessCluster implements AutoCloseable {
     private static final int OFFSET_MIN = 3_000;
     private static final int OFFSET_MAX = 22_000;
 
-    /** Two offsets may share ports if their distance is nearer than this to a multiple of the distance between two roles. */
+    /**
+     * Two offsets may share ports if their distance is nearer than this to a multiple of the distance between two
+     * roles.
+     */
     private static final int OFFSETS_APART = 10;
     private static final int ROLES_APART = 100;
     private static final int PORTS_SPAN = 1_500;
@@ -104,8 +107,8 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * Returns an offset at which the ports that a small cluster needs are free. It avoids the ports of recent offsets too, which
-     * are free while another test has killed a process.
+     * Returns an offset at which the ports that a small cluster needs are free. It avoids the ports of recent offsets
+     * too, which are free while another test has killed a process.
      */
     static int freeOffset() {
         synchronized (RECENT_OFFSETS) {

@@ -8,7 +8,9 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
-/** Prometheus beside a cluster of containers, configured as deploy/prometheus says, but for who belongs to the cluster. */
+/**
+ * Prometheus beside a cluster of containers, configured as deploy/prometheus says, but for who belongs to the cluster.
+ */
 final class PrometheusContainer implements AutoCloseable {
 
     private static final DockerImageName IMAGE = DockerImageName.parse("prom/prometheus:v3.5.0");

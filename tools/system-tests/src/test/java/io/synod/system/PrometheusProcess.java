@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A Prometheus that scrapes a cluster of processes, configured as deploy/prometheus says, but for who belongs to the cluster, and that
- * it scrapes each second.
+ * A Prometheus that scrapes a cluster of processes, configured as deploy/prometheus says, but for who belongs to the
+ * cluster, and that it scrapes each second.
  */
 final class PrometheusProcess implements AutoCloseable {
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What callers saw of one key of {@code examples/kv}, to which each value is put once. The store numbers the puts, so their order
- * is known, and linearizability is checked without a search. Thread-safe.
+ * What callers saw of one key of {@code examples/kv}, to which each value is put once. The store numbers the puts, so
+ * their order is known, and linearizability is checked without a search. Thread-safe.
  */
 final class RegisterHistory {
 

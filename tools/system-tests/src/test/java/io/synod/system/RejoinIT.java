@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Acceptors that lost what they knew stay out until they are told to rejoin, and are then as good as any (rule S10). */
+/**
+ * Acceptors that lost what they knew stay out until they are told to rejoin, and are then as good as any (rule S10).
+ */
 @Tag(Tags.MEMBERS)
 @Isolated("a command has a short deadline")
 class RejoinIT {

@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * What a test needs and a machine may lack. Without it the test is skipped, and says so in one line; but what the system
- * property {@code synod.require} names, such as {@code docker,prometheus}, must be there, or the test fails. So a build that
- * has brought them cannot pass by skipping.
+ * What a test needs and a machine may lack. Without it the test is skipped, and says so in one line; but what the
+ * system property {@code synod.require} names, such as {@code docker,prometheus}, must be there, or the test fails. So
+ * a build that has brought them cannot pass by skipping.
  */
 enum Requirement {
 

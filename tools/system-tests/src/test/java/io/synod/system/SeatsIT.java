@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Writers compete for seats through conditions, and a consumer counts the sales, while replicas are killed (rules T1 to T8). */
+/**
+ * Writers compete for seats through conditions, and a consumer counts the sales, while replicas are killed (rules T1 to
+ * T8).
+ */
 @Tag(Tags.FAULTS)
 @Isolated("replicas start again and again beside a load")
 class SeatsIT {

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** One acceptor of three has a disk that is slow, full, broken or damaged: for real, on a file system of its own (F04 to F07). */
+/**
+ * One acceptor of three has a disk that is slow, full, broken or damaged: for real, on a file system of its own (F04 to
+ * F07).
+ */
 @Tag(Tags.STORAGE)
 @Isolated("it bounds the longest stall")
 class StorageFaultsIT {
@@ -114,7 +117,10 @@ class StorageFaultsIT {
             requireAll(cluster, feed);
         }
 
-        /** F06: the acceptor refuses new instances before the disk is full, says so, and takes them again when there is room. */
+        /**
+         * F06: the acceptor refuses new instances before the disk is full, says so, and takes them again when there is
+         * room.
+         */
         @Test
         @Order(2)
         void aFullDiskIsSaidEarlyAndRecoversByItself() {

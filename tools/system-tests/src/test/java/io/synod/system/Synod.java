@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The script {@code synod} as a user runs it, with a data directory of its own. It never builds: what is tested is what the
- * build has packaged.
+ * The script {@code synod} as a user runs it, with a data directory of its own. It never builds: what is tested is what
+ * the build has packaged.
  */
 final class Synod {
 
@@ -24,9 +24,9 @@ final class Synod {
     private static final String VERSION = property("synod.version");
     private static final Duration COMMAND_MAX = Duration.ofMinutes(2);
     /**
-     * JVM options for services whose start takes longer than their work. C2 would not pay, nor would the method handles that
-     * reflection makes for each of Spring's calls. A virtual thread keeps its carrier within a native reflective call, as when a
-     * controller waits for values, so there are more carriers than a test has such readers.
+     * JVM options for services whose start takes longer than their work. C2 would not pay, nor would the method handles
+     * that reflection makes for each of Spring's calls. A virtual thread keeps its carrier within a native reflective
+     * call, as when a controller waits for values, so there are more carriers than a test has such readers.
      */
     static final String QUICK_START = "-XX:TieredStopAtLevel=1 -Xms96m -Djdk.reflect.useNativeAccessorOnly=true"
             + " -Djdk.virtualThreadScheduler.parallelism=16" + hugePagesOption();
@@ -54,7 +54,10 @@ final class Synod {
         this.environment = Map.copyOf(environment);
     }
 
-    /** Returns a launcher whose services have the JVM options that users get: for tests of the start itself, and of speed under load. */
+    /**
+     * Returns a launcher whose services have the JVM options that users get: for tests of the start itself, and of
+     * speed under load.
+     */
     static Synod asShipped(Path directory, Map<String, String> environment) {
         return asShipped(ROOT.resolve("synod"), directory, environment);
     }

@@ -1,8 +1,8 @@
 package io.synod.system;
 
 /**
- * The JUnit tags of the system tests. Each class has the tag of one area, by which {@code mvn verify -Dgroups=AREA} runs it. A
- * plain {@code mvn verify} runs only the classes and methods that also have the tag {@link #MAIN_PATH}.
+ * The JUnit tags of the system tests. Each class has the tag of one area, by which {@code mvn verify -Dgroups=AREA}
+ * runs it. A plain {@code mvn verify} runs only the classes and methods that also have the tag {@link #MAIN_PATH}.
  */
 final class Tags {
 

@@ -81,7 +81,10 @@ class TrimIT {
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
 
-        /** An operator says that a learner is gone: that is heeded when acceptors have missed it for as long as is configured. */
+        /**
+         * An operator says that a learner is gone: that is heeded when acceptors have missed it for as long as is
+         * configured.
+         */
         @Test
         @Order(2)
         void aLearnerThatIsGoneIsExcludedAfterATimeAndCountsAgainWhenItIsBack() {

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * A rule of the firewall that drops datagrams on the loopback interface until closed, or until this process ends. Needs root and
- * {@code iptables}.
+ * A rule of the firewall that drops datagrams on the loopback interface until closed, or until this process ends. Needs
+ * root and {@code iptables}.
  */
 public final class DatagramDrop implements AutoCloseable {
 

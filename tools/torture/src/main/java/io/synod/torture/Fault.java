@@ -8,7 +8,8 @@ import java.util.Locale;
  * @param atMillis when it begins, from the start of the torture
  * @param millis for how long
  * @param kind what
- * @param victim whom: a process, such as {@code acceptor-0}, {@link #LEADER} for the one whose proposer leads then, or {@link #ALL}
+ * @param victim whom: a process, such as {@code acceptor-0}, {@link #LEADER} for the one whose proposer leads then, or
+ *     {@link #ALL}
  * @param other the process at the other end of a link; of no meaning for other kinds
  * @param percent of the datagrams that are lost; of no meaning for other kinds
  */
@@ -38,13 +39,13 @@ record Fault(long atMillis, long millis, Kind kind, String victim, String other,
         /** The disk of an acceptor is nearly full. */
         FILL,
         /**
-         * An acceptor or a learner is killed, and all that it keeps is deleted. When it is back the acceptor is told to rejoin,
-         * and the learner takes the log from another.
+         * An acceptor or a learner is killed, and all that it keeps is deleted. When it is back the acceptor is told to
+         * rejoin, and the learner takes the log from another.
          */
         WIPE,
         /**
-         * A new process is added to the members, and this one removed, and switched off as soon as it may be. Afterwards they change
-         * places again; an acceptor returns with an empty store.
+         * A new process is added to the members, and this one removed, and switched off as soon as it may be.
+         * Afterwards they change places again; an acceptor returns with an empty store.
          */
         REPLACE
     }

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Begins and ends the faults of a schedule on a cluster. A process suffers only one fault at a time that halts or ends it, except when
- * all processes are killed at once. One thread uses this class, but any thread may call {@link #isExpectedDown} and {@link #hasForgotten}.
+ * Begins and ends the faults of a schedule on a cluster. A process suffers only one fault at a time that halts or ends
+ * it, except when all processes are killed at once. One thread uses this class, but any thread may call
+ * {@link #isExpectedDown} and {@link #hasForgotten}.
  */
 final class FaultInjector implements AutoCloseable {
 
@@ -40,9 +41,13 @@ final class FaultInjector implements AutoCloseable {
     private final @Nullable SmallVolume volume;
     private final Map<Fault, AutoCloseable> active = new LinkedHashMap<>();
     private final Set<ServiceName> harmed = new HashSet<>();
-    /** This acceptor has lost its store and does not vote yet. Only one is wiped at a time, or a decision could be lost. */
+    /**
+     * This acceptor has lost its store and does not vote yet. Only one is wiped at a time, or a decision could be lost.
+     */
     private @Nullable ServiceName rejoining;
-    /** This learner has lost its log and has not caught up yet. Only one is wiped at a time, or the log would be gone. */
+    /**
+     * This learner has lost its log and has not caught up yet. Only one is wiped at a time, or the log would be gone.
+     */
     private @Nullable ServiceName catchingUp;
     /** The wiped learner counts as back once it keeps this instance; 0 while the instance is not known. */
     private long catchUpGoal;
@@ -194,7 +199,9 @@ final class FaultInjector implements AutoCloseable {
         return victim.toString();
     }
 
-    /** A majority of acceptors is spared, or no load would be left to harm. Killing all at once is a fault of its own. */
+    /**
+     * A majority of acceptors is spared, or no load would be left to harm. Killing all at once is a fault of its own.
+     */
     private boolean isAnotherAcceptorAway(ServiceName victim) {
         return cluster.services().stream()
                 .filter(service -> service.type() == NodeType.ACCEPTOR && !service.equals(victim))

@@ -98,7 +98,10 @@ final class LockContender implements AutoCloseable {
         return lastNumber;
     }
 
-    /** Returns whether this contender's copy of the locks has stopped because no learner has the log that the copy needs. */
+    /**
+     * Returns whether this contender's copy of the locks has stopped because no learner has the log that the copy
+     * needs.
+     */
     boolean lacksLog() {
         SynodException last = failure;
         return last != null && last.getCause() instanceof LogGoneException;

@@ -28,7 +28,8 @@ final class LockHistory {
     }
 
     /**
-     * A contender has got the lock. It may hear of that late, when another has taken over; then it must not think that it holds it.
+     * A contender has got the lock. It may hear of that late, when another has taken over; then it must not think that
+     * it holds it.
      *
      * @param highestBefore {@link #highest} before it asked
      * @param isHeld whether it thinks that it holds the lock, now and later

@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the members of a cluster step by step while faults go on, and retries a step that fails. One thread calls {@link #look} again
- * and again. Other threads make only the calls that wait for the cluster.
+ * Changes the members of a cluster step by step while faults go on, and retries a step that fails. One thread calls
+ * {@link #look} again and again. Other threads make only the calls that wait for the cluster.
  */
 final class MemberExchange {
 
@@ -22,7 +22,8 @@ final class MemberExchange {
         void start(ServiceName service);
 
         /**
-         * Has the cluster make a process a member, or let it go, and waits until that is complete. Called by any thread.
+         * Has the cluster make a process a member, or let it go, and waits until that is complete. Called by any
+         * thread.
          *
          * @return the number of the membership
          * @throws CommandFailure if it is not complete yet
@@ -54,7 +55,9 @@ final class MemberExchange {
         steps.add(new Step(leaving, false));
     }
 
-    /** An acceptor that lost its store, and runs, is taken in again with its new one, before anything else is changed. */
+    /**
+     * An acceptor that lost its store, and runs, is taken in again with its new one, before anything else is changed.
+     */
     void addAgain(ServiceName acceptor) {
         Step step = new Step(acceptor, true);
         if (steps.contains(step)) {

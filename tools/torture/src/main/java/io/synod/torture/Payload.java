@@ -1,8 +1,8 @@
 package io.synod.torture;
 
 /**
- * The texts that are submitted: an id, and filler that follows from the id, so that only the id needs to be kept. Most are short, some
- * of some kilobytes, and a few too large for one datagram.
+ * The texts that are submitted: an id, and filler that follows from the id, so that only the id needs to be kept. Most
+ * are short, some of some kilobytes, and a few too large for one datagram.
  */
 final class Payload {
 

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A client that submits a few values at a time in each of its lanes, at a steady pace as long as not too many have no outcome, and
- * writes down everything that it does and is told. All of it happens on its loop's thread.
+ * A client that submits a few values at a time in each of its lanes, at a steady pace as long as not too many have no
+ * outcome, and writes down everything that it does and is told. All of it happens on its loop's thread.
  */
 final class RecordedLoad implements Role {
 
@@ -57,7 +57,10 @@ final class RecordedLoad implements Role {
         running = false;
     }
 
-    /** Submits a last value in each lane, and returns the ids of these values. Only the loop's thread may call this method. */
+    /**
+     * Submits a last value in each lane, and returns the ids of these values. Only the loop's thread may call this
+     * method.
+     */
     List<String> submitLast(long nowNanos) {
         List<String> ids = new ArrayList<>();
         for (int lane = 0; lane < open.length; lane++) {

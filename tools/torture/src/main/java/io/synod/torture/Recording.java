@@ -59,21 +59,28 @@ final class Recording implements AutoCloseable {
      * From the start of the log on.
      *
      * @param learner its name, also in what is found
-     * @param mayForget whether the learner has lost its log, and may say that it lacks a part (rule S12): that is left out
+     * @param mayForget whether the learner has lost its log, and may say that it lacks a part (rule S12): that is left
+     *     out
      */
     static Recording fromStart(String learner, int port, BooleanSupplier mayForget, History history,
             Findings findings) {
         return new Recording(learner, port, "1", null, mayForget, history, findings);
     }
 
-    /** Records a temporary member from the present end of the log. A log that the learner took from others may lack a part. */
+    /**
+     * Records a temporary member from the present end of the log. A log that the learner took from others may lack a
+     * part.
+     */
     static Recording fromNow(String learner, int port, History history, Findings findings) {
         long instance = history.lastInstance();
         return new Recording(learner, port, String.valueOf(instance), history.readerFrom(learner, instance),
                 () -> true, history, findings);
     }
 
-    /** Records from the earliest value that the learner still has. Other recordings must have covered the values before it. */
+    /**
+     * Records from the earliest value that the learner still has. Other recordings must have covered the values before
+     * it.
+     */
     static Recording fromEarliest(String learner, int port, History history, Findings findings) {
         return new Recording(learner, port, EARLIEST, null, () -> false, history, findings);
     }

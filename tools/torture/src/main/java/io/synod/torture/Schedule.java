@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The faults of a run, by when they begin. They follow only from the seed, the time and the names of the processes; what a
- * machine does not allow, or what does not fit when its time has come, is left out then.
+ * The faults of a run, by when they begin. They follow only from the seed, the time and the names of the processes;
+ * what a machine does not allow, or what does not fit when its time has come, is left out then.
  */
 final class Schedule {
 

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small file system of its own, in a file, mounted at a directory until closed or until this process ends: a disk that can be
- * filled, halted and broken. Needs root, loop devices and {@code mkfs.ext4}.
+ * A small file system of its own, in a file, mounted at a directory until closed or until this process ends: a disk
+ * that can be filled, halted and broken. Needs root, loop devices and {@code mkfs.ext4}.
  */
 public final class SmallVolume implements AutoCloseable {
 
@@ -119,7 +119,10 @@ public final class SmallVolume implements AutoCloseable {
         }
     }
 
-    /** Takes nearly all of the disk away below the file system: what is written fails with an input/output error when it is synced. For good. */
+    /**
+     * Takes nearly all of the disk away below the file system: what is written fails with an input/output error when it
+     * is synced. For good.
+     */
     public void breakDisk() {
         try {
             String device = output("losetup", "-n", "-O", "NAME", "-j", image.toString()).strip();

@@ -19,7 +19,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs load, recorders and faults on a cluster that takes values, then heals the cluster and checks the whole history. */
+/**
+ * Runs load, recorders and faults on a cluster that takes values, then heals the cluster and checks the whole history.
+ */
 final class Torture {
 
     private static final long POLL_MILLIS = 50;
@@ -109,7 +111,10 @@ final class Torture {
                 () -> "the cluster does not heal: " + String.join("; ", cluster.complaints()));
     }
 
-    /** Waits until a contender gets the lock once more, or is told that wiped learners have lost what its copy needs (rule S12). */
+    /**
+     * Waits until a contender gets the lock once more, or is told that wiped learners have lost what its copy needs
+     * (rule S12).
+     */
     private void awaitLock(LockContender contender) throws InterruptedException {
         long highest = locks.highest();
         boolean mayLack = cluster.services().stream().anyMatch(injector::hasForgotten);

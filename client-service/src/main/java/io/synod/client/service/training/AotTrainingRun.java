@@ -37,7 +37,8 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * Starts an application like that of the services but with nothing of Synod in it, asks it what the services are asked,
- * and ends. The JVM records meanwhile which classes that takes. Not a component, so that no service finds it by scanning.
+ * and ends. The JVM records meanwhile which classes that takes. Not a component, so that no service finds it by
+ * scanning.
  */
 @EnableAutoConfiguration
 public final class AotTrainingRun {

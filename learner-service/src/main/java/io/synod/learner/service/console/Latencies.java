@@ -28,7 +28,9 @@ final class Latencies {
         return micros.size() < quorum ? null : micros.get(quorum - 1) / 1e3;
     }
 
-    /** Returns the milliseconds from sending a value to its delivery at the slowest client-service; null if not known. */
+    /**
+     * Returns the milliseconds from sending a value to its delivery at the slowest client-service; null if not known.
+     */
     static @Nullable Double clientMillis(ClusterReport now, ClusterReport before) {
         long nanos = now.services().stream().filter(client -> hasRisen(client, before, "/roles/client/counts/decided"))
                 .mapToLong(client -> client.view().number("/roles/client/roundTripNanos", 0)).max().orElse(0);

@@ -11,8 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Runs the application's callbacks, one at a time. They run on the loop that has the outcomes, or on a thread of their own. That thread is woken
- * only for the first of the waiting callbacks, because outcomes come by the hundred thousand a second. Thread-safe.
+ * Runs the application's callbacks, one at a time. They run on the loop that has the outcomes, or on a thread of their
+ * own. That thread is woken only for the first of the waiting callbacks, because outcomes come by the hundred thousand
+ * a second. Thread-safe.
  */
 public final class Callbacks implements Executor, SideTask, AutoCloseable {
 
@@ -113,7 +114,9 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         }
     }
 
-    /** Ends the thread once all tasks have run, and {@linkplain Threads#awaitEnd waits} for that unless a task calls. */
+    /**
+     * Ends the thread once all tasks have run, and {@linkplain Threads#awaitEnd waits} for that unless a task calls.
+     */
     @Override
     public void close() {
         closed = true;

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds values that are submitted together, and the receiver of each outcome. The client's loop then works once a group instead of once a value.
- * One thread fills a group, and any thread may read it once it is submitted.
+ * Holds values that are submitted together, and the receiver of each outcome. The client's loop then works once a group
+ * instead of once a value. One thread fills a group, and any thread may read it once it is submitted.
  */
 public final class ValueGroup {
 

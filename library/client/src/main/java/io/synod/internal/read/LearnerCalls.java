@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the library asks one learner, in another process or in this one. Its {@code toString} names the learner for people. An
- * {@link IOException} says that this learner does not serve now, so that another may. Thread-safe.
+ * What the library asks one learner, in another process or in this one. Its {@code toString} names the learner for
+ * people. An {@link IOException} says that this learner does not serve now, so that another may. Thread-safe.
  */
 public interface LearnerCalls {
 
@@ -18,8 +18,8 @@ public interface LearnerCalls {
     interface Subscription extends AutoCloseable {
 
         /**
-         * Waits for the next frame, a {@link ByteBuffer}, or for the {@link Disconnection}; returns null if neither comes in
-         * time. The caller may use a frame until the next call.
+         * Waits for the next frame, a {@link ByteBuffer}, or for the {@link Disconnection}; returns null if neither
+         * comes in time. The caller may use a frame until the next call.
          */
         @Nullable
         Object take(long nanos) throws InterruptedException;
@@ -69,7 +69,9 @@ public interface LearnerCalls {
      */
     Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException;
 
-    /** Returns the log's id and the last delivered instance, 64 bits each, and then the log's state at that instance. */
+    /**
+     * Returns the log's id and the last delivered instance, 64 bits each, and then the log's state at that instance.
+     */
     byte[] state() throws IOException, InterruptedException;
 
     /**

@@ -22,8 +22,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket to a learner. It asks for a new frame whenever the reader takes one, so a slow reader holds up only the learner's thread for this
- * connection, and no frames pile up here. One thread takes the frames.
+ * One WebSocket to a learner. It asks for a new frame whenever the reader takes one, so a slow reader holds up only the
+ * learner's thread for this connection, and no frames pile up here. One thread takes the frames.
  *
  * <p>A host that vanishes closes no connection, and a learner's own pings are too rare to show that soon. So a reader
  * that waits for a frame pings a quiet learner, and gives the learner up after about eight seconds without any sign of
@@ -50,7 +50,9 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
 
     private final LongSupplier nanoClock;
     private final LinkedBlockingQueue<Object> frames = new LinkedBlockingQueue<>();
-    /** Keeps the buffers of read frames for later frames, because allocating a buffer costs more than reading its bytes. */
+    /**
+     * Keeps the buffers of read frames for later frames, because allocating a buffer costs more than reading its bytes.
+     */
     private final ArrayBlockingQueue<ByteBuffer> spare = new ArrayBlockingQueue<>(FRAMES_AHEAD);
     private final AtomicBoolean ended = new AtomicBoolean();
     /** Holds the parts of a frame that is not complete yet. */

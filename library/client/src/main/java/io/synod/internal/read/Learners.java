@@ -43,7 +43,9 @@ public final class Learners {
         return addresses.stream().<LearnerCalls>map(address -> new HttpLearner(calls, address)).toList();
     }
 
-    /** Returns the learners of a cluster file, and later those of the members that a {@linkplain #follow client} knows. */
+    /**
+     * Returns the learners of a cluster file, and later those of the members that a {@linkplain #follow client} knows.
+     */
     public static Learners of(ClusterFile cluster, ServiceCalls calls) {
         return new Learners(over(calls, cluster.learnerAddresses()),
                 members -> over(calls, cluster.withMembers(members).learnerAddresses()));

@@ -20,9 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as this process's own client node learns it. Copies read decided commands here without waiting for a learner to send them. The local log
- * begins with the log's state that a learner gives, and it ends when the node loses track. Readers then continue at a learner, and may join again.
- * Thread-safe.
+ * The log as this process's own client node learns it. Copies read decided commands here without waiting for a learner
+ * to send them. The local log begins with the log's state that a learner gives, and it ends when the node loses track.
+ * Readers then continue at a learner, and may join again. Thread-safe.
  */
 public final class LocalLog {
 
@@ -185,8 +185,8 @@ public final class LocalLog {
     }
 
     /**
-     * Asks acceptors whether they still reach the node, if nothing was decided for long. A reader calls it when nothing came, because a node that
-     * is cut off must not hold up its readers.
+     * Asks acceptors whether they still reach the node, if nothing was decided for long. A reader calls it when nothing
+     * came, because a node that is cut off must not hold up its readers.
      */
     void requireHeard() {
         long now = System.nanoTime();

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the instances that are delivered in this process to one reader. One thread adds, and one thread reads. While the reader waits, the adding
- * thread may read in its place, which saves waking the reader.
+ * Carries the instances that are delivered in this process to one reader. One thread adds, and one thread reads. While
+ * the reader waits, the adding thread may read in its place, which saves waking the reader.
  */
 final class LocalReader implements SideTask {
 
@@ -90,7 +90,8 @@ final class LocalReader implements SideTask {
     /**
      * Waits for the next instance. Returns null if there is none, which may happen before the time is over.
      *
-     * @param meanwhile is offered instances on another thread during this call, and returns whether it took each. This method throws what it throws
+     * @param meanwhile is offered instances on another thread during this call, and returns whether it took each. This
+     *     method throws what it throws
      */
     @Nullable
     Part take(long nanos, Predicate<Part> meanwhile) throws InterruptedException {

@@ -92,7 +92,9 @@ public final class LogPages {
         }
     }
 
-    /** @param first the learner to ask first. One read stays with one, since learners may have retained different parts */
+    /**
+     * @param first the learner to ask first. One read stays with one, since learners may have retained different parts
+     */
     private Page page(int first, LogId log, Map<String, String> parameters) throws InterruptedException {
         Map<String, String> query = new LinkedHashMap<>(parameters);
         if (log.isKnown()) {

@@ -36,8 +36,8 @@ public final class ReadPointQuestions {
     }
 
     /**
-     * Returns an instance that is not before any instance that was delivered anywhere before the call. The future is completed on the loop's
-     * thread, which must not wait. It fails with a {@link Failure} if too few acceptors answer.
+     * Returns an instance that is not before any instance that was delivered anywhere before the call. The future is
+     * completed on the loop's thread, which must not wait. It fails with a {@link Failure} if too few acceptors answer.
      */
     public CompletableFuture<ReadPoint> ask() {
         return ask(1);

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 record BoundVersion(Schema schema, Map<String, Operation> commands, ObjectState.@Nullable Fields fields,
         List<String> additions, List<String> removals) {
 
-    /** Returns whether the code keeps all of the version's state, so that it can write snapshots of it and be compared with others. */
+    /**
+     * Returns whether the code keeps all of the version's state, so that it can write snapshots of it and be compared
+     * with others.
+     */
     boolean isKeptWhole() {
         return removals.isEmpty();
     }

@@ -25,7 +25,10 @@ final class Call extends CompletableFuture<CallResult> {
         return instance <= state;
     }
 
-    /** Sets an action that runs after the waiting callers were woken. It must be set before anybody can complete the call. */
+    /**
+     * Sets an action that runs after the waiting callers were woken. It must be set before anybody can complete the
+     * call.
+     */
     void whenEnded(Runnable action) {
         ended = action;
     }

@@ -50,7 +50,10 @@ public sealed interface Notice {
     /** Says that the sender takes no part in checks any more. */
     record Farewell() implements Notice {}
 
-    /** Returns whether the notice changes nothing that a library without versions has, so that such a library may pass over it. */
+    /**
+     * Returns whether the notice changes nothing that a library without versions has, so that such a library may pass
+     * over it.
+     */
     default boolean isQuiet() {
         return !(this instanceof Activation || this instanceof Tick || this instanceof Deletion);
     }

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** What an operator does to a replicated object, without its code. Each method throws a {@link Failure} if it is not done. */
+/**
+ * What an operator does to a replicated object, without its code. Each method throws a {@link Failure} if it is not
+ * done.
+ */
 public final class ObjectAdmin {
 
     private static final long LOOK_MILLIS = 200;

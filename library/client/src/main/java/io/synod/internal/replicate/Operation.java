@@ -72,7 +72,10 @@ public final class Operation {
         this.compared = comparedIn(stored.result(), evolution);
     }
 
-    /** Returns the codec by which results are compared with those of another version. No result is stored, so its type may change. */
+    /**
+     * Returns the codec by which results are compared with those of another version. No result is stored, so its type
+     * may change.
+     */
     private @Nullable StateCodec comparedIn(@Nullable StoredType stored, Evolution evolution) {
         if (stored == null) {
             if (result != null) {
@@ -145,7 +148,10 @@ public final class Operation {
         return name;
     }
 
-    /** Returns a checksum that changes with the types of the parameters, and with the parts of the application's own types. */
+    /**
+     * Returns a checksum that changes with the types of the parameters, and with the parts of the application's own
+     * types.
+     */
     int signature() {
         return signature;
     }

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Makes a linearizable query wait until its copy has everything that was delivered before the query. After a recovery the copy may have applied
- * instances of the former log that the new log has not taken over. So an instance alone is not enough: the copy must also be of the log that
- * acceptors answer for. Thread-safe.
+ * Makes a linearizable query wait until its copy has everything that was delivered before the query. After a recovery
+ * the copy may have applied instances of the former log that the new log has not taken over. So an instance alone is
+ * not enough: the copy must also be of the log that acceptors answer for. Thread-safe.
  */
 final class ReadBarrier {
 
@@ -30,7 +30,10 @@ final class ReadBarrier {
         this.patienceNanos = patience.toNanos();
     }
 
-    /** Returns a future that is completed with the copy's instance when the copy may answer, or fails with a {@link Failure}. */
+    /**
+     * Returns a future that is completed with the copy's instance when the copy may answer, or fails with a
+     * {@link Failure}.
+     */
     CompletableFuture<Long> pass() {
         return pass(System.nanoTime() + patienceNanos);
     }

@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes one version of an object: its commands, and the types of all that it stores. The log and the snapshots keep the schema of
- * the active version.
+ * Describes one version of an object: its commands, and the types of all that it stores. The log and the snapshots keep
+ * the schema of the active version.
  *
  * @param number the version that the application has declared, from 1
  * @param fields the object's fields; null if the object writes its own snapshots

@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of the values that a constructor has put into fields may be filled with stored contents. Filling keeps what no snapshot
- * has, such as a comparator. But it must not change a value that others hold too, such as a static default.
+ * Decides which of the values that a constructor has put into fields may be filled with stored contents. Filling keeps
+ * what no snapshot has, such as a comparator. But it must not change a value that others hold too, such as a static
+ * default.
  */
 final class Constructed {
 
@@ -68,8 +69,8 @@ final class Constructed {
     }
 
     /**
-     * Returns the links that prepare a field of a new object for a read, whatever commands have put into it since. They put back what is
-     * to be filled, and empty the fields whose values are to be made afresh.
+     * Returns the links that prepare a field of a new object for a read, whatever commands have put into it since. They
+     * put back what is to be filled, and empty the fields whose values are to be made afresh.
      */
     static List<Link> toFill(Object object, ObjectCodec codec, StateField field) {
         List<Link> links = new ArrayList<>();

@@ -37,7 +37,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads collections and maps. An existing container is filled again, so that it keeps its class and its comparator. */
+/**
+ * Writes and reads collections and maps. An existing container is filled again, so that it keeps its class and its
+ * comparator.
+ */
 final class ContainerCodec extends SharedCodec {
 
     private static final Map<Class<?>, Class<?>> USUAL = Map.ofEntries(
@@ -231,7 +234,10 @@ final class ContainerCodec extends SharedCodec {
                 : Instances.make(USUAL.getOrDefault(wanted, wanted));
     }
 
-    /** A record's constructor may copy the container before it is filled for good, so it gets what can be put in already. */
+    /**
+     * A record's constructor may copy the container before it is filled for good, so it gets what can be put in
+     * already.
+     */
     private static void fillIfPossible(Object container, List<@Nullable Object[]> elements) {
         try {
             fill(container, elements);

@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * What is stored of a collection or a map beside its elements.
  *
  * @param order 0 if the container has no order; otherwise 1 plus the bits of {@link Sorting}
- * @param kind in a snapshot, the index of the container's class in a table; 0 for another class, and outside of snapshots
+ * @param kind in a snapshot, the index of the container's class in a table; 0 for another class, and outside of
+ *     snapshots
  * @param isUnmodifiable whether the container refuses changes; false outside of snapshots
  */
 record ContainerForm(int order, int kind, boolean isUnmodifiable) {
@@ -100,7 +101,10 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
         return ArrayList.class;
     }
 
-    /** Returns why a container can be restored only into one that a constructor has made; null if it can be restored anywhere. */
+    /**
+     * Returns why a container can be restored only into one that a constructor has made; null if it can be restored
+     * anywhere.
+     */
     static @Nullable String whyNeedsConstructor(Object container) {
         if ((Sorting.of(container) & Sorting.OWN) != 0 && !(container instanceof StoredOrder)) {
             return "the comparator of a " + container.getClass().getSimpleName() + " cannot be restored: "
@@ -125,7 +129,9 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
         return TRAITS.get(container.getClass()).kind == 0;
     }
 
-    /** Returns whether a value may be one of the JDK's views or wrappers, which pass changes on to another container. */
+    /**
+     * Returns whether a value may be one of the JDK's views or wrappers, which pass changes on to another container.
+     */
     static boolean mayBeView(@Nullable Object value) {
         return (value instanceof Collection || value instanceof Map) && value.getClass().getName().startsWith("java.")
                 && value.getClass().getName().contains("$") && isChangeable(value);
@@ -165,7 +171,10 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
         return order & ~ORDERED;
     }
 
-    /** Returns the class that the container had, if that is known and may stand where a type is declared; otherwise the declared type. */
+    /**
+     * Returns the class that the container had, if that is known and may stand where a type is declared; otherwise the
+     * declared type.
+     */
     Class<?> classFor(Class<?> declared) {
         return declared.isAssignableFrom(CLASSES.get(kind)) ? CLASSES.get(kind) : declared;
     }

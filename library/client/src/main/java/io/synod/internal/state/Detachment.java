@@ -16,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Copies events and the fields of exceptions, whose types no interface declares, so that they hold nothing of the live state. Thread-safe. */
+/**
+ * Copies events and the fields of exceptions, whose types no interface declares, so that they hold nothing of the live
+ * state. Thread-safe.
+ */
 public final class Detachment {
 
     private static final int CAUSES_MAX = 16;
@@ -58,7 +61,9 @@ public final class Detachment {
         return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     }
 
-    /** Replaces what the fields of an exception and of its causes hold by copies, as far as it could be part of a state. */
+    /**
+     * Replaces what the fields of an exception and of its causes hold by copies, as far as it could be part of a state.
+     */
     public void detach(Throwable thrown) {
         detach(thrown, CAUSES_MAX);
     }

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Matches the types of this process with those of a stored version, by the names of their parts, and notes the differences. */
+/**
+ * Matches the types of this process with those of a stored version, by the names of their parts, and notes the
+ * differences.
+ */
 public final class Evolution {
 
     private record Pair(StateCodec own, StoredType stored) {}

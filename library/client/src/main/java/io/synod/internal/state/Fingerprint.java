@@ -11,9 +11,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes a hash of values that is the same in every process for equal values. It depends neither on the order of a hash table, nor
- * on which equal objects are one object. Each object of a plain class counts once for itself, and where it is held only with its
- * immutable fields, so cycles and much sharing cost nothing. So does each record that can be part of a cycle. Not thread-safe.
+ * Computes a hash of values that is the same in every process for equal values. It depends neither on the order of a
+ * hash table, nor on which equal objects are one object. Each object of a plain class counts once for itself, and where
+ * it is held only with its immutable fields, so cycles and much sharing cost nothing. So does each record that can be
+ * part of a cycle. Not thread-safe.
  */
 public final class Fingerprint {
 
@@ -31,7 +32,10 @@ public final class Fingerprint {
         this.ignoresOrder = ignoresOrder;
     }
 
-    /** Returns the hash of a command's result, in which no order counts: a result may well list the keys of a hash table. */
+    /**
+     * Returns the hash of a command's result, in which no order counts: a result may well list the keys of a hash
+     * table.
+     */
     public static long ofResult(StateCodec codec, @Nullable Object value) {
         Fingerprint print = new Fingerprint(true);
         return print.finish(codec.hash(value, print));
@@ -70,7 +74,10 @@ public final class Fingerprint {
         return value == root;
     }
 
-    /** Returns the hash of a record, an array or a container. Every cycle is cut by {@link #visitLater} before it leads back here. */
+    /**
+     * Returns the hash of a record, an array or a container. Every cycle is cut by {@link #visitLater} before it leads
+     * back here.
+     */
     long ofParts(Object value, LongSupplier parts) {
         if (nesting.depth() < REMEMBERED_FROM_DEPTH) {
             return nesting.deeper(parts::getAsLong);

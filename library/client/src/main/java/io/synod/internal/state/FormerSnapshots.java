@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads the snapshots of formats 1 and 2, which describe no version. A field that the class adds keeps its initial value. A stored
- * field that the class lacks, or has with another type, is refused. Not thread-safe.
+ * Reads the snapshots of formats 1 and 2, which describe no version. A field that the class adds keeps its initial
+ * value. A stored field that the class lacks, or has with another type, is refused. Not thread-safe.
  */
 public final class FormerSnapshots {
 
@@ -26,7 +26,10 @@ public final class FormerSnapshots {
         descriptions.add(ofFormat1.toString());
     }
 
-    /** Returns the whole state in format 2, in bytes that are the same for equal states. A shared object is written wherever it is held. */
+    /**
+     * Returns the whole state in format 2, in bytes that are the same for equal states. A shared object is written
+     * wherever it is held.
+     */
     public byte[] saveCanonical() {
         StateWriter out = StateWriter.canonical();
         out.keepSorting();

@@ -56,7 +56,10 @@ final class Instances {
         return BARE.get(type).isPresent();
     }
 
-    /** Returns two objects as the constructor without arguments makes them, only to be looked at; none if there is no such constructor. */
+    /**
+     * Returns two objects as the constructor without arguments makes them, only to be looked at; none if there is no
+     * such constructor.
+     */
     static List<Object> modelsOf(Class<?> type) {
         return MODELS.get(type);
     }
@@ -79,7 +82,10 @@ final class Instances {
         }
     }
 
-    /** Makes an object for a caller that sets all fields but the transient ones. So only a class with transient fields needs a constructor. */
+    /**
+     * Makes an object for a caller that sets all fields but the transient ones. So only a class with transient fields
+     * needs a constructor.
+     */
     static Object makeToBeFilled(Class<?> type) {
         return MAKING.get(type) == Making.BARE ? makeBare(type) : make(type);
     }

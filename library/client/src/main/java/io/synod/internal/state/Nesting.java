@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Counts how deep a walk through objects is. Long chains of objects would overflow the stack, so the walk continues on a thread with
- * a large stack while the former thread waits.
+ * Counts how deep a walk through objects is. Long chains of objects would overflow the stack, so the walk continues on
+ * a thread with a large stack while the former thread waits.
  */
 final class Nesting {
 

@@ -19,7 +19,10 @@ final class ObjectCodec extends SharedCodec {
     /** A stored field; its field in this process is null if the class lacks it. */
     private record Slot(StoredType.Part part, @Nullable StateField field, StateCodec codec) {}
 
-    /** The slots in the order in which they are written. Constants are the final fields of immutable types, which format 1 leaves out. */
+    /**
+     * The slots in the order in which they are written. Constants are the final fields of immutable types, which format
+     * 1 leaves out.
+     */
     private record Order(List<Slot> constants, List<Slot> others) {}
 
     private final Class<?> type;
@@ -72,7 +75,10 @@ final class ObjectCodec extends SharedCodec {
         return fields;
     }
 
-    /** Returns the changeable values that the constructor without arguments gives to all objects, such as static defaults. */
+    /**
+     * Returns the changeable values that the constructor without arguments gives to all objects, such as static
+     * defaults.
+     */
     Set<Object> shared() {
         Set<Object> known = shared;
         if (known == null) {
@@ -88,8 +94,8 @@ final class ObjectCodec extends SharedCodec {
     }
 
     /**
-     * Returns whether a field is written before its object is made. Commands decide that while a type that holds itself is incomplete,
-     * so a graph, in which such a field may lead back to its object, asks again.
+     * Returns whether a field is written before its object is made. Commands decide that while a type that holds itself
+     * is incomplete, so a graph, in which such a field may lead back to its object, asks again.
      */
     static boolean isConstant(StoredType.Part part, boolean isGraph) {
         return part.isFinal() && (!isGraph || part.requireType().isImmutable());
@@ -194,7 +200,10 @@ final class ObjectCodec extends SharedCodec {
                 ? held : null;
     }
 
-    /** Returns an object with the stored constants. The constants of an existing object are not changed, because that object may be shared. */
+    /**
+     * Returns an object with the stored constants. The constants of an existing object are not changed, because that
+     * object may be shared.
+     */
     private Object readConstants(List<Slot> constants, StateReader in, @Nullable Object existing) {
         @Nullable Object[] read = new Object[constants.size()];
         boolean same = true;

@@ -39,7 +39,9 @@ public final class ObjectState {
     private final Fields own;
     private final FormerSnapshots former;
 
-    /** Holds the fields whose values the object's constructor has made, and that can be restored only into those values. */
+    /**
+     * Holds the fields whose values the object's constructor has made, and that can be restored only into those values.
+     */
     private final Set<Field> madeByConstructor = new HashSet<>();
 
     private final Map<StateField, Initial> initials = new LinkedHashMap<>();
@@ -107,7 +109,10 @@ public final class ObjectState {
         return new Fields(bound);
     }
 
-    /** A new field gets its initial contents again after each command, which would wipe what it shares with the older state. */
+    /**
+     * A new field gets its initial contents again after each command, which would wipe what it shares with the older
+     * state.
+     */
     private void requireApart(StateField added, List<StateField> additions) {
         Set<Object> held = Objects.requireNonNull(initials.get(added)).changeable;
         initials.forEach((field, initial) -> {
@@ -123,7 +128,8 @@ public final class ObjectState {
     /**
      * Returns the state without what a version lacks.
      *
-     * @param isLenient whether constants and cases that the version lacks are written. Only this process can read them then
+     * @param isLenient whether constants and cases that the version lacks are written. Only this process can read them
+     *     then
      * @throws IllegalArgumentException if the state cannot be stored
      */
     public byte[] save(Fields version, boolean isLenient) {

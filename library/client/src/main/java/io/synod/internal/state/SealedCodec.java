@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Writes and reads values of a sealed type, each with the simple name of its class. */
 final class SealedCodec extends StateCodec {
 
-    /** This mark follows the name of a class that a reader of format 1 would misread, so that such a reader stops instead. */
+    /**
+     * This mark follows the name of a class that a reader of format 1 would misread, so that such a reader stops
+     * instead.
+     */
     private static final String WITH_FINALS = "+";
 
     /**

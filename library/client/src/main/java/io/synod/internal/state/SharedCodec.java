@@ -3,8 +3,8 @@ package io.synod.internal.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads values that several others may hold. A snapshot or a copy has such a value once, and refers to it by its position
- * after that. A command has it wherever it is held.
+ * Writes and reads values that several others may hold. A snapshot or a copy has such a value once, and refers to it by
+ * its position after that. A command has it wherever it is held.
  */
 abstract class SharedCodec extends StateCodec {
 
@@ -36,6 +36,9 @@ abstract class SharedCodec extends StateCodec {
         return references == null ? readNew(in, existing) : references.read(this, in, existing);
     }
 
-    /** Reads what {@link #writeNew} wrote. A value that its own parts may hold is given to {@link StateReader#made} before they are read. */
+    /**
+     * Reads what {@link #writeNew} wrote. A value that its own parts may hold is given to {@link StateReader#made}
+     * before they are read.
+     */
     abstract Object readNew(StateReader in, @Nullable Object existing);
 }

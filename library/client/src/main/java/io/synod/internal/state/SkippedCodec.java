@@ -2,7 +2,10 @@ package io.synod.internal.state;
 
 import org.jspecify.annotations.Nullable;
 
-/** Stands for a part that a stored version has, and this process does not. It passes over that part, and writes it as zero or null. */
+/**
+ * Stands for a part that a stored version has, and this process does not. It passes over that part, and writes it as
+ * zero or null.
+ */
 final class SkippedCodec extends StateCodec {
 
     SkippedCodec(StoredType stored) {

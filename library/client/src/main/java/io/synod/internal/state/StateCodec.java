@@ -42,7 +42,10 @@ public abstract class StateCodec {
         return null;
     }
 
-    /** Returns why a value can be restored only into one that a constructor has made; null if it can be restored anywhere. */
+    /**
+     * Returns why a value can be restored only into one that a constructor has made; null if it can be restored
+     * anywhere.
+     */
     @Nullable
     String whyNeedsConstructor(Object value) {
         return null;
@@ -58,7 +61,10 @@ public abstract class StateCodec {
         return false;
     }
 
-    /** Returns the type as one would write it, with the parts of the application's own types. The text changes whenever those parts change. */
+    /**
+     * Returns the type as one would write it, with the parts of the application's own types. The text changes whenever
+     * those parts change.
+     */
     public abstract String description();
 
     /**

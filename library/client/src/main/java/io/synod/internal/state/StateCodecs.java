@@ -33,7 +33,10 @@ public final class StateCodecs {
         return codecs;
     }
 
-    /** Returns codecs that describe types as format 1 does, to recognize what was stored in that format. The usual codecs read both formats. */
+    /**
+     * Returns codecs that describe types as format 1 does, to recognize what was stored in that format. The usual
+     * codecs read both formats.
+     */
     public StateCodecs inFormat1() {
         StateCodecs codecs = new StateCodecs(declared);
         codecs.isOfFormat1 = true;
@@ -115,7 +118,8 @@ public final class StateCodecs {
                 && !type.getName().startsWith("java.") && !type.getName().startsWith("javax.");
         if (!plain) {
             throw new IllegalArgumentException(where + ": there is no way to store a " + type.getName()
-                    + "; numbers, texts, times, enums, records, sealed types, collections and plain classes can be stored,"
+                    + "; numbers, texts, times, enums, records, sealed types, collections and plain classes"
+                    + " can be stored,"
                     + " and other types by a codec that @StoredBy names");
         }
         if (type.getSuperclass() != Object.class && type.getSuperclass() != null

@@ -40,7 +40,8 @@ final class StateField {
                 if (field.isSynthetic() && !Modifier.isStatic(field.getModifiers())) {
                     throw new IllegalArgumentException(
                             type.getName()
-                                    + " refers to the enclosing object of an inner class; make the class static or a record");
+                                    + " refers to the enclosing object of an inner class; make the class static"
+                                    + " or a record");
                 }
                 if (!Modifier.isStatic(field.getModifiers()) && !isLeftOut(field)) {
                     all.add(field);
@@ -152,7 +153,7 @@ final class StateField {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // a collection that was filled again stays where it is, also in a final field
+    @SuppressWarnings("ReferenceEquality") // A refilled collection stays in its field, which may be final.
     void set(Object owner, @Nullable Object value) {
         if (field.getType().isPrimitive() || value != get(owner)) {
             try {

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Writes into an array that grows. Not for several threads. */
 public final class StateWriter {
 
-    /** These are the bits of the byte before a record or an object. Format 1 has only the first bit, and reads any bit as that one. */
+    /**
+     * These are the bits of the byte before a record or an object. Format 1 has only the first bit, and reads any bit
+     * as that one.
+     */
     static final int PRESENT = 1;
     static final int COUNTS_IN_LAYOUT = 2;
     static final int WITH_FINALS = 4;
@@ -115,7 +118,10 @@ public final class StateWriter {
         return positions != null;
     }
 
-    /** Writes a reference if the value was written before, and returns whether it did. Otherwise the caller writes the value next. */
+    /**
+     * Writes a reference if the value was written before, and returns whether it did. Otherwise the caller writes the
+     * value next.
+     */
     boolean writeReference(Object value) {
         return positions != null && refer(positions.putIfAbsent(value, length));
     }
@@ -219,7 +225,10 @@ public final class StateWriter {
         length += value.length;
     }
 
-    /** Writes a text in UTF-8, which has no bytes for half of a surrogate pair. A command refuses such a text, and a snapshot has its chars. */
+    /**
+     * Writes a text in UTF-8, which has no bytes for half of a surrogate pair. A command refuses such a text, and a
+     * snapshot has its chars.
+     */
     public void writeText(String value) {
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
         if (!contains(encoded, (byte) '?')
@@ -267,8 +276,8 @@ public final class StateWriter {
     }
 
     /**
-     * Makes containers write how they sort from now on. Commands must not use it, because their arguments must arrive alike at copies that read
-     * format 1.
+     * Makes containers write how they sort from now on. Commands must not use it, because their arguments must arrive
+     * alike at copies that read format 1.
      */
     void keepSorting() {
         comparators = new ArrayDeque<>();
@@ -287,7 +296,8 @@ public final class StateWriter {
         }
         int sorting = Sorting.of(container);
         if ((sorting & Sorting.OWN) != 0) {
-            // A comparator that is not known is never used, because its container is declared as one that does not sort.
+            // A comparator that is not known is never used, because its container is declared as one that does not
+            // sort.
             Comparator<?> own = Sorting.comparator(container);
             comparators.add(own == null ? Comparator.naturalOrder() : own);
         }

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A restored set or map whose comparator is not known. It keeps its order as long as nothing is inserted. An insertion stops the copy by an {@link
- * Error}, because an exception would only become the command's result.
+ * A restored set or map whose comparator is not known. It keeps its order as long as nothing is inserted. An insertion
+ * stops the copy by an {@link Error}, because an exception would only become the command's result.
  */
 sealed interface StoredOrder {
 

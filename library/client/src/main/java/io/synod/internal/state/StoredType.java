@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how values of a type are stored, without any Java class. The log keeps these descriptions for each version of an object,
- * so that other code can read and write that version. Types may hold themselves. A type does not change once its parts are added.
+ * Describes how values of a type are stored, without any Java class. The log keeps these descriptions for each version
+ * of an object, so that other code can read and write that version. Types may hold themselves. A type does not change
+ * once its parts are added.
  */
 public final class StoredType {
 
@@ -83,7 +84,10 @@ public final class StoredType {
         layout = hash;
     }
 
-    /** Returns whether values never change, so that they may be handed on without a copy. All parts must have been added. */
+    /**
+     * Returns whether values never change, so that they may be handed on without a copy. All parts must have been
+     * added.
+     */
     boolean isImmutable() {
         Boolean known = immutable;
         if (known == null) {

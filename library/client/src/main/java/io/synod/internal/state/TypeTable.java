@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads stored types. Each type is written where it is first met, and by its number after that. Not thread-safe. */
+/**
+ * Writes and reads stored types. Each type is written where it is first met, and by its number after that. Not
+ * thread-safe.
+ */
 public final class TypeTable {
 
     private static final int NONE = -1;

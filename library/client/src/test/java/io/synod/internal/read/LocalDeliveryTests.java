@@ -19,7 +19,10 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
-/** Whenever a process begins to follow the log, each of its readers has what learners deliver, without a gap and without a value twice. */
+/**
+ * Whenever a process begins to follow the log, each of its readers has what learners deliver, without a gap and without
+ * a value twice.
+ */
 class LocalDeliveryTests {
 
     private static final LogId LOG = new LogId(7);

@@ -13,7 +13,7 @@ class HeldAnswersTests {
     void eventsBeyondTheBoundAreReportedAsMissed() {
         List<CopyEffect> effects = new ArrayList<>();
         HeldAnswers held = new HeldAnswers("counter", 1, effects::add);
-        CopyEffect.Event event = new CopyEffect.Event(LogId.NONE, 7, 0, 0, "added");
+        CopyEffect.Event event = new CopyEffect.Event(new LogId(1), 7, 0, 0, "added");
 
         for (int i = 0; i <= Listeners.WAITING_MAX; i++) {
             held.hold(7, event);

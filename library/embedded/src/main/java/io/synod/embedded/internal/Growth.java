@@ -10,8 +10,9 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 
 /**
- * Adds the listed members to a log that a single node has formed, so that an application grows from one process to several
- * without an operator. A log whose members were ever changed is left alone, since somebody may have removed them on purpose.
+ * Adds the listed members to a log that a single node has formed, so that an application grows from one process to
+ * several without an operator. A log whose members were ever changed is left alone, since somebody may have removed
+ * them on purpose.
  */
 final class Growth {
 

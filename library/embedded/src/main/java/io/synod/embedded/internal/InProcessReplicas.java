@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole cluster of durable replicas in this process, with no socket at all, whose members can be killed, halted and cut off.
- * Members are numbered from 0. Thread-safe.
+ * A whole cluster of durable replicas in this process, with no socket at all, whose members can be killed, halted and
+ * cut off. Members are numbered from 0. Thread-safe.
  */
 public final class InProcessReplicas implements AutoCloseable {
 

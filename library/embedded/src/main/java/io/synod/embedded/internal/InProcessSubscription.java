@@ -20,7 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the frames of a {@link Subscriber} to a reader in the same process. The subscriber waits while a few are not taken. */
+/**
+ * Hands the frames of a {@link Subscriber} to a reader in the same process. The subscriber waits while a few are not
+ * taken.
+ */
 final class InProcessSubscription implements LearnerCalls.Subscription, SubscriberSocket {
 
     private static final int FRAMES_AHEAD = 8;

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Loads classes on a second thread while the first replica of this JVM starts, because that start mostly waits for classes.
- * The thread runs no static initializer of Synod's protocol classes, so it cannot deadlock with the starting thread over one.
+ * Loads classes on a second thread while the first replica of this JVM starts, because that start mostly waits for
+ * classes. The thread runs no static initializer of Synod's protocol classes, so it cannot deadlock with the starting
+ * thread over one.
  */
 final class Preloading implements Runnable {
 
@@ -73,7 +74,9 @@ final class Preloading implements Runnable {
         }
     }
 
-    /** Leaves the remaining classes to their first use, and {@linkplain Threads#awaitEnd waits} for the thread to end. */
+    /**
+     * Leaves the remaining classes to their first use, and {@linkplain Threads#awaitEnd waits} for the thread to end.
+     */
     void end() {
         ended = true;
         Threads.awaitEnd(thread);

@@ -9,8 +9,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of copies against each other, drawn from a seed. With two versions, each new life of a copy has either one, which makes
- * rollouts and rollbacks, until the newer version is activated.
+ * One run of copies against each other, drawn from a seed. With two versions, each new life of a copy has either one,
+ * which makes rollouts and rollbacks, until the newer version is activated.
  */
 public final class CopyRun {
 
@@ -106,7 +106,10 @@ public final class CopyRun {
         }
     }
 
-    /** The remaining copies of the former version are replaced, and the newest is activated while commands are under way. */
+    /**
+     * The remaining copies of the former version are replaced, and the newest is activated while commands are under
+     * way.
+     */
     private void activate() {
         former = null;
         members.stream().filter(member -> !member.copy.code().equals(newest)).forEach(this::kill);
@@ -136,7 +139,10 @@ public final class CopyRun {
         }
     }
 
-    /** A command comes into the log, not always the first that was called. Some come again, by callers who did not learn the outcome. */
+    /**
+     * A command comes into the log, not always the first that was called. Some come again, by callers who did not learn
+     * the outcome.
+     */
     private void decide() {
         if (!underWay.isEmpty()) {
             int drawn = random.nextInt(underWay.size());

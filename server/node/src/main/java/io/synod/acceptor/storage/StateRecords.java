@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><th>key</th><th>value</th></tr>
  * <tr><td>{@code identity}</td><td>{@link StoreIdentity} as text</td></tr>
  * <tr><td>{@code commit}</td><td>tag and number of the last commit ({@link CommitTag#mark})</td></tr>
- * <tr><td>{@code promised}</td><td>the highest ballot promised or accepted at: round 8, proposer 4, incarnation 8</td></tr>
+ * <tr><td>{@code promised}</td><td>the highest ballot promised or accepted at: round 8, proposer 4, incarnation
+ *     8</td></tr>
  * <tr><td>{@code log}</td><td>the log that was formed or joined, 8</td></tr>
  * <tr><td>{@code renewed}</td><td>the storage id that replaces the identity's after an order to rejoin: generation 8,
  * random 8</td></tr>

@@ -28,15 +28,16 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The files of a stream index. Nothing is synced: after a crash the table is at an earlier instance, and goes on from there. One thread
- * writes, and any may read until it is closed.
+ * The files of a stream index. Nothing is synced: after a crash the table is at an earlier instance, and goes on from
+ * there. One thread writes, and any may read until it is closed.
  *
  * <table>
  * <caption>Records</caption>
  * <tr><th>key</th><th>value</th></tr>
  * <tr><td>{@code p}</td><td>the progress</td></tr>
  * <tr><td>{@code s}, the first instance of a segment</td><td>nothing</td></tr>
- * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>nothing: the stream has a value there</td></tr>
+ * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>nothing: the stream has
+ *     a value there</td></tr>
  * <tr><td>{@code t}, an instance</td><td>how many values and bytes the indexed log has before it</td></tr>
  * </table>
  *
@@ -53,11 +54,17 @@ final class IndexTable implements AutoCloseable {
     private static final long MEMTABLE_BYTES = 16L << 20;
     private static final long CACHE_BYTES = 8L << 20;
 
-    /** The search for a prefix looks at so many entries of a segment at most. A prefix that has more is found sooner in the log itself. */
+    /**
+     * The search for a prefix looks at so many entries of a segment at most. A prefix that has more is found sooner in
+     * the log itself.
+     */
     private static final int PREFIX_ENTRIES_MAX = 20_000;
     private static final int CANDIDATES_MAX = 64;
 
-    /** Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet them. No stream has this name. */
+    /**
+     * Stands for the instances that cannot be read here. They may have values of any stream, so every reader must meet
+     * them. No stream has this name.
+     */
     private static final StreamFilter.Pattern DAMAGED = new StreamFilter.Pattern(Bytes.EMPTY, false);
 
     /** How much the log has before an instance, counted from where the index began. */
@@ -216,7 +223,10 @@ final class IndexTable implements AutoCloseable {
         db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(key(ENTRY, 0), key(ENTRY, kept)), false);
     }
 
-    /** Returns the next instances from one on that may have a value of a filter, as far as that is cheap to find, and at most up to an end. */
+    /**
+     * Returns the next instances from one on that may have a value of a filter, as far as that is cheap to find, and at
+     * most up to an end.
+     */
     Candidates candidates(StreamFilter filter, long from, long end) throws RocksDBException {
         NavigableSet<Long> instances = new TreeSet<>();
         try (RocksIterator iterator = db.newIterator()) {
@@ -231,7 +241,8 @@ final class IndexTable implements AutoCloseable {
     /** Adds the next instances of a pattern before an end, and returns the instance before which none is missing. */
     private long gather(RocksIterator iterator, StreamFilter.Pattern pattern, long from, long end, Set<Long> instances)
             throws RocksDBException {
-        // A step to the next entry of a name costs far less than a seek. The entries of a prefix are not in the order of instances.
+        // A step to the next entry of a name costs far less than a seek. The entries of a prefix are not in the order
+        // of instances.
         int left = pattern.isPrefix() ? 1 : CANDIDATES_MAX;
         for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {
             byte[] start = start(segment, pattern.name(), 1).array();

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Finds the instances that have values of a stream. A thread of its own follows the delivered log, from the first use of streams at
- * this learner on, so a log without streams pays nothing. The index only spares readers instances: what it does not cover they search in
- * the log, and an index that fails is made again. Thread-safe.
+ * Finds the instances that have values of a stream. A thread of its own follows the delivered log, from the first use
+ * of streams at this learner on, so a log without streams pays nothing. The index only spares readers instances: what
+ * it does not cover they search in the log, and an index that fails is made again. Thread-safe.
  */
 public final class StreamIndex implements AutoCloseable {
 
@@ -49,7 +49,9 @@ public final class StreamIndex implements AutoCloseable {
 
     private static final long SEGMENT_INSTANCES = 1_000_000;
 
-    /** A reader of a prefix asks the index only after so many instances without a value for it, and again after as many. */
+    /**
+     * A reader of a prefix asks the index only after so many instances without a value for it, and again after as many.
+     */
     private static final int PREFIX_PATIENCE = 64;
 
     /** What lies between a position and the log's end. */
@@ -298,7 +300,10 @@ public final class StreamIndex implements AutoCloseable {
         }
     }
 
-    /** Returns what lies at and after a position; null if that is not retained, or too much to count while the index is being made. */
+    /**
+     * Returns what lies at and after a position; null if that is not retained, or too much to count while the index is
+     * being made.
+     */
     public @Nullable Distance distanceToEnd(LogPosition from) {
         start();
         List<IndexTable.Totals> known = ask(from.instance(), List.of(), (opened, indexed) -> {

@@ -39,7 +39,10 @@ public final class DeliveredLog {
         /** Takes the {@linkplain LogEntry.Timestamp#stampOf stamp} of the instance whose values follow. */
         default void time(long stamp) {}
 
-        /** Takes a value that has streams or headers, or is part of an append. Who does not know those sees a plain value (rule T12). */
+        /**
+         * Takes a value that has streams or headers, or is part of an append. Who does not know those sees a plain
+         * value (rule T12).
+         */
         default void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
             accept(instance, index, session, number, value.value());
         }
@@ -342,7 +345,10 @@ public final class DeliveredLog {
         return read(from, valuesMax, readBytesMax, Selection.ALL, consumer);
     }
 
-    /** As {@link #read(LogPosition, int, long, ValueConsumer)}, for some values only. No read ends within an append (rule T2). */
+    /**
+     * As {@link #read(LogPosition, int, long, ValueConsumer)}, for some values only. No read ends within an append
+     * (rule T2).
+     */
     public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, Selection selection,
             ValueConsumer consumer) {
         long instance = firstWanted(from.instance(), selection);

@@ -80,7 +80,10 @@ public final class LogSearch {
         return all;
     }
 
-    /** Returns the time of the first instance from one on that has a time or values; the greatest number at the log's end, and 0 for none. */
+    /**
+     * Returns the time of the first instance from one on that has a time or values; the greatest number at the log's
+     * end, and 0 for none.
+     */
     public static long millisFrom(DeliveredLog log, long instance) {
         for (long next = instance; next < instance + UNTIMED_MAX; next++) {
             if (next > log.last()) {

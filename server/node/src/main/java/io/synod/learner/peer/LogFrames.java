@@ -27,7 +27,8 @@ final class LogFrames {
     }
 
     static void write(long instance, Bytes batch, OutputStream out) throws IOException {
-        // DataOutputStream is synchronized, and on Java 21 would pin a virtual thread's carrier while the peer does not read.
+        // DataOutputStream is synchronized, and on Java 21 would pin a virtual thread's carrier while the peer does not
+        // read.
         out.write(ByteBuffer.allocate(HEADER_BYTES).putLong(instance).putLong(check(instance, batch))
                 .putInt(batch.length()).array());
         out.write(batch.toByteArray());

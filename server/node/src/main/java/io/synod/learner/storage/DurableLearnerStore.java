@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the delivered log in a directory. The store's own thread commits the changes that were handed over, one group
- * at a time with one sync. Only a backup waits for these commits, so the thread leaves the disk to the acceptors for a while
- * after each commit. The instances that are delivered meanwhile form the next group.
+ * at a time with one sync. Only a backup waits for these commits, so the thread leaves the disk to the acceptors for a
+ * while after each commit. The instances that are delivered meanwhile form the next group.
  *
  * <p>After a failed commit the store commits nothing more, and no later process opens it, because the file contents
  * that the system shows may not be on the disk. A store that failed on a full disk or on too many open files may be
@@ -175,7 +175,8 @@ public final class DurableLearnerStore implements LearnerStore {
         }
         Path aside = SetAside.keep(path, opened, engine, loaded, former);
         log.warn(
-                "paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all that it held"
+                "paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all"
+                        + " that it held"
                         + " is set aside as a backup in {}, which synod restore takes. Delete it when nobody needs it",
                 loaded.logId(), last, loaded.last(), aside);
         engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));

@@ -15,7 +15,10 @@ interface Pace {
      * time, so nearly every commit of the learner would delay a decision.
      */
     long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    /** The usual time while more bytes wait. It lets a large group gather, which the engine writes once instead of twice. */
+    /**
+     * The usual time while more bytes wait. It lets a large group gather, which the engine writes once instead of
+     * twice.
+     */
     long GATHERING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The store commits at once when this many bytes wait. */
@@ -25,7 +28,9 @@ interface Pace {
     /** Acceptors keep the waiting instances, and may be configured to have room for only 1,024. */
     int BUSY_INSTANCES_MAX = 200;
 
-    /** Returns how long after the start of the previous commit the next commit may start. Called on the store's thread. */
+    /**
+     * Returns how long after the start of the previous commit the next commit may start. Called on the store's thread.
+     */
     long nanos(long waitingBytes, long waitingInstances);
 
     private static long usualNanos(long waitingBytes, long waitingInstances) {

@@ -6,16 +6,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who did what over HTTP: the logger {@value #NAME}, one line of {@code key=value} for each call that changes something and for each
- * that was refused for its token, its origin or its host.
+ * Who did what over HTTP: the logger {@value #NAME}, one line of {@code key=value} for each call that changes something
+ * and for each that was refused for its token, its origin or its host.
  *
  * <pre>
- *   event=call who=ops role=operator from=10.0.0.5 method=POST path=/actuator/trim what="instance=100" status=200 millis=12
+ *   event=call who=ops role=operator from=::1 method=POST path=/actuator/trim what="instance=9" status=200 millis=8
  *   event=refused who=anonymous role=none from=10.0.0.9 method=POST path=/actuator/trim status=401 unlogged=0
  * </pre>
  *
- * <p>No line has a query, a header or a body: tokens, tickets and values stand nowhere. Of refused calls, which anybody can
- * make, at most {@value #REFUSED_MAX} a second are written, and the next line says how many were not. Thread-safe.
+ * <p>No line has a query, a header or a body: tokens, tickets and values stand nowhere. Of refused calls, which anybody
+ * can make, at most {@value #REFUSED_MAX} a second are written, and the next line says how many were not. Thread-safe.
  */
 public final class AuditTrail {
 

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Slows down anyone who tries tokens: a source may fail {@value #BURST} times in a row and once a second from then on; beyond, its wrong tokens are
- * answered alike and count no further. A source is an IPv4 address, or the first half of an IPv6 one, of which a host has as many as it likes; nobody is
- * kept out for what another did. Who sends no token at all has not tried one. The table is bounded: where it is full, the source
- * goes that failed the longest ago. Thread-safe.
+ * Slows down anyone who tries tokens: a source may fail {@value #BURST} times in a row and once a second from then on;
+ * beyond, its wrong tokens are answered alike and count no further. A source is an IPv4 address, or the first half of
+ * an IPv6 one, of which a host has as many as it likes; nobody is kept out for what another did. Who sends no token at
+ * all has not tried one. The table is bounded: where it is full, the source goes that failed the longest ago.
+ * Thread-safe.
  */
 public final class FailedTries {
 
@@ -20,7 +21,9 @@ public final class FailedTries {
     private static final long RECOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int IPV6_NETWORK_BYTES = 8;
 
-    /** Until when a source has failures left to recover from; it is used up when that is as far away as the burst takes. */
+    /**
+     * Until when a source has failures left to recover from; it is used up when that is as far away as the burst takes.
+     */
     private final Map<String, Long> sources = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 

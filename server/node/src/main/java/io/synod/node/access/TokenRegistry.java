@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens in force. Where some stand in a file it is looked at again at most once a second, when a token is presented; a
- * file that is gone or wrong leaves in force what was, and the log says so. Thread-safe.
+ * The tokens in force. Where some stand in a file it is looked at again at most once a second, when a token is
+ * presented; a file that is gone or wrong leaves in force what was, and the log says so. Thread-safe.
  */
 public final class TokenRegistry {
 

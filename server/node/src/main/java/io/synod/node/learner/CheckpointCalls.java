@@ -25,9 +25,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application stores what it has made of the log up to an instance, and begins there again later, with the log after it. The
- * learner stores its own state at that instance beside it. Applications tell their checkpoints apart by a name, which may be
- * empty. A refused call throws {@link ProblemException}. Thread-safe.
+ * An application stores what it has made of the log up to an instance, and begins there again later, with the log after
+ * it. The learner stores its own state at that instance beside it. Applications tell their checkpoints apart by a name,
+ * which may be empty. A refused call throws {@link ProblemException}. Thread-safe.
  */
 public final class CheckpointCalls {
 

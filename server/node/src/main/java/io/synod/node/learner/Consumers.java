@@ -70,7 +70,8 @@ public final class Consumers {
     }
 
     /**
-     * Lists the consumers as this learner has them. It reads up to half a megabyte of the log for each one that is behind.
+     * Lists the consumers as this learner has them. It reads up to half a megabyte of the log for each one that is
+     * behind.
      *
      * @throws ProblemException if the learner has stopped
      */

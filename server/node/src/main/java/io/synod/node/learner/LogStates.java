@@ -12,7 +12,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Builds what the log amounts to at the last delivered instance. With it the library follows the log by itself. Thread-safe. */
+/**
+ * Builds what the log amounts to at the last delivered instance. With it the library follows the log by itself.
+ * Thread-safe.
+ */
 public final class LogStates {
 
     private static final long WAIT_MILLIS = 2_000;

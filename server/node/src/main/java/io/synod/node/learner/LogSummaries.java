@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
-* Keeps a recent {@link LogSummary} for reports and meters. Counting what lies before consumers reads the log, so a thread of its own
-* does that, for at most a tenth of the time, and only when somebody asks. Thread-safe.
+* Keeps a recent {@link LogSummary} for reports and meters. Counting what lies before consumers reads the log, so a
+* thread of its own does that, for at most a tenth of the time, and only when somebody asks. Thread-safe.
 */
 public final class LogSummaries {
 

@@ -25,7 +25,10 @@ public final class ReadPoints {
 
     private static final long STATE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** The loop wakes so many requests itself, which needs no free carrier of virtual threads. More would hold it up, so another thread wakes those. */
+    /**
+     * The loop wakes so many requests itself, which needs no free carrier of virtual threads. More would hold it up, so
+     * another thread wakes those.
+     */
     private static final int WOKEN_BY_LOOP_MAX = 64;
 
     private final Learner learner;

@@ -17,9 +17,9 @@ import java.util.Properties;
 import java.util.Set;
 
 /**
- * The file {@code new-log.properties} in a node's data directory, which keeps a {@link NewLog} so that nobody has to edit the
- * configuration. The note wins over the continuation and over the members that it has superseded, and over no others: a configuration
- * that an operator has changed since is newer than the note.
+ * The file {@code new-log.properties} in a node's data directory, which keeps a {@link NewLog} so that nobody has to
+ * edit the configuration. The note wins over the continuation and over the members that it has superseded, and over no
+ * others: a configuration that an operator has changed since is newer than the note.
  */
 public final class NewLogNote {
 
@@ -38,7 +38,8 @@ public final class NewLogNote {
     }
 
     /**
-     * Returns the properties in which a node's note wins over its configuration; none without a note. At the first start after the note was written, the note is extended to supersede what is configured now.
+     * Returns the properties in which a node's note wins over its configuration; none without a note. At the first
+     * start after the note was written, the note is extended to supersede what is configured now.
      *
      * @param configured the node as its configuration alone describes it
      * @throws StoreUnusableException if the note cannot be read
@@ -48,7 +49,8 @@ public final class NewLogNote {
         try {
             Properties note = read(file(configured));
             if (note.containsKey(UNUSED)) {
-                // The configuration on the disk may have changed while the node ran, and is older than the note all the same.
+                // The configuration on the disk may have changed while the node ran, and is older than the note all the
+                // same.
                 write(configured, logOf(note), false);
                 note = read(file(configured));
             }

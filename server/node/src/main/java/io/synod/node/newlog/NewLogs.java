@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <tr><th>step</th><th>does</th></tr>
  * <tr><td>{@link #check}</td><td>refuses a log that the node could not start in</td></tr>
  * <tr><td>{@link #put}, {@link #stage}</td><td>bring a backup beside the learner's store, and read it</td></tr>
- * <tr><td>{@link #halt}</td><td>ends the loop. An acceptor that still answered would be noted with its former store by those that
- * form the new log (rule S10)</td></tr>
- * <tr><td>{@link #begin}</td><td>once the node is closed, sets its former stores aside and writes the {@link NewLogNote}</td></tr>
+ * <tr><td>{@link #halt}</td><td>ends the loop. An acceptor that still answered would be noted with its former store by
+ *     those that form the new log (rule S10)</td></tr>
+ * <tr><td>{@link #begin}</td><td>once the node is closed, sets its former stores aside and writes the
+ *     {@link NewLogNote}</td></tr>
  * </table>
  *
  * Until the last step a restart brings the node back as it was.
@@ -161,8 +162,8 @@ public final class NewLogs {
     }
 
     /**
-     * Prepares the next start, after the node was closed. Nothing is deleted. The note comes last: a node that is killed before starts in
-     * the former log with fewer stores, as after the loss of a disk.
+     * Prepares the next start, after the node was closed. Nothing is deleted. The note comes last: a node that is
+     * killed before starts in the former log with fewer stores, as after the loss of a disk.
      */
     public synchronized void begin(NewLog next, LearnerData data) throws IOException {
         requireHalted(next, data);

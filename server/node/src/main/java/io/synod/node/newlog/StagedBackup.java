@@ -23,7 +23,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A backup on its way to a learner, in the folder {@code restoring} of the learner's data directory. One thread uses it at a time. */
+/**
+ * A backup on its way to a learner, in the folder {@code restoring} of the learner's data directory. One thread uses it
+ * at a time.
+ */
 final class StagedBackup {
 
     /** The folders of a learner's data directory that a backup has. */
@@ -112,7 +115,8 @@ final class StagedBackup {
     }
 
     /**
-     * Makes the files this learner's own, whichever learner they were taken from, and reads all of them. They are durable on return.
+     * Makes the files this learner's own, whichever learner they were taken from, and reads all of them. They are
+     * durable on return.
      *
      * @throws ProblemException if they are of another cluster, or lack what a new log is to take over
      */

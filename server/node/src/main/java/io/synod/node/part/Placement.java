@@ -24,7 +24,8 @@ public record Placement(InProcessHost host, boolean hasSockets) {
     }
 
     /**
-     * Makes a client node here, which does not run yet. Its socket is at the replica's address, at a port that the system chooses.
+     * Makes a client node here, which does not run yet. Its socket is at the replica's address, at a port that the
+     * system chooses.
      *
      * @param replica describes the cluster, by any of its replicas
      */

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a call to a node. The message is the problem's detail: one line for people, which says what was wrong. The exception has
- * no stack trace, because it is an answer and not a fault.
+ * Refuses a call to a node. The message is the problem's detail: one line for people, which says what was wrong. The
+ * exception has no stack trace, because it is an answer and not a fault.
  */
 public final class ProblemException extends RuntimeException {
 

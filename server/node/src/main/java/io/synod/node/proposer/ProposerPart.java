@@ -30,7 +30,9 @@ public final class ProposerPart implements RolePart {
 
     private static final Logger log = Logger.of(ProposerPart.class);
 
-    /** One undecided instance is kept free for a change of members, which must not wait for the others (rules M2, M25). */
+    /**
+     * One undecided instance is kept free for a change of members, which must not wait for the others (rules M2, M25).
+     */
     private static final int UNDECIDED_MAX = Memberships.ALPHA - 1;
 
     private final ProposerProbe probe;

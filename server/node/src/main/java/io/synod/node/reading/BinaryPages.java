@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Pages of the log for the library. A page has the position at which the next page continues (12 bytes), the first retained instance (8),
- * the last instance that was delivered when the read began (8), the log (8), and the values as one frame of {@code synod.binary.v2}, if
- * there are any. A first page sees everything that was delivered anywhere before it. Thread-safe.
+ * Pages of the log for the library. A page has the position at which the next page continues (12 bytes), the first
+ * retained instance (8), the last instance that was delivered when the read began (8), the log (8), and the values as
+ * one frame of {@code synod.binary.v2}, if there are any. A first page sees everything that was delivered anywhere
+ * before it. Thread-safe.
  */
 public final class BinaryPages {
 

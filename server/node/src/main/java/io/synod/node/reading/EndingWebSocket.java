@@ -10,7 +10,9 @@ public interface EndingWebSocket {
     /** Waits until the connection has ended, at most so long; returns whether it has. */
     boolean awaitEnd(long nanos) throws InterruptedException;
 
-    /** Waits until all have ended, for two seconds altogether: a client that reads nothing must not hold up the stop. */
+    /**
+     * Waits until all have ended, for two seconds altogether: a client that reads nothing must not hold up the stop.
+     */
     static void awaitAll(Collection<? extends EndingWebSocket> leaving) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
         try {

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns values into the frames of one WebSocket and sends them. A send waits while the client does not read, so nothing is
- * queued beyond one frame and what the system holds of the connection. Not for several threads.
+ * Turns values into the frames of one WebSocket and sends them. A send waits while the client does not read, so nothing
+ * is queued beyond one frame and what the system holds of the connection. Not for several threads.
  */
 public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
@@ -112,7 +112,10 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             add(instance, index, session, number, hasLabels ? value.whole() : value.value(), value.hasMore());
         }
 
-        /** No frame ends within an append (rule T2). A filter may leave out an append's last value, and then the next number tells that it is over. */
+        /**
+         * No frame ends within an append (rule T2). A filter may leave out an append's last value, and then the next
+         * number tells that it is over.
+         */
         private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
             try {
                 if (overdue != null && (overdueNumber != number || !session.equals(overdue))) {

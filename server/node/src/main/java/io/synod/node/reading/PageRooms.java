@@ -3,7 +3,10 @@ package io.synod.node.reading;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Bounds how many pages are in memory at a time, from the reading of the first value until the answer is written. Thread-safe. */
+/**
+ * Bounds how many pages are in memory at a time, from the reading of the first value until the answer is written.
+ * Thread-safe.
+ */
 public final class PageRooms {
 
     /** A page has about a megabyte, in a process whose memory the retained log may nearly fill. */

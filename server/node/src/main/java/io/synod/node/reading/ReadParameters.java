@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query parameters of a request that reads the delivered log. A name that is not known is refused, as is one given twice: what
- * is misspelled would otherwise be silently left out.
+ * The query parameters of a request that reads the delivered log. A name that is not known is refused, as is one given
+ * twice: what is misspelled would otherwise be silently left out.
  */
 public final class ReadParameters {
 
@@ -172,7 +172,8 @@ public final class ReadParameters {
      * Where to begin.
      *
      * @param position the position
-     * @param earliest whether it was asked for as the earliest: if that goes before it is read, the next is the earliest
+     * @param earliest whether it was asked for as the earliest: if that goes before it is read, the next is the
+     *     earliest
      * @param selection the values that are wanted
      */
     public record Start(LogPosition position, boolean earliest, Selection selection) {

@@ -30,7 +30,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers what clients ask about streams ({@link StreamCalls}). A refused call throws {@link ProblemException}. Thread-safe. */
+/**
+ * Answers what clients ask about streams ({@link StreamCalls}). A refused call throws {@link ProblemException}.
+ * Thread-safe.
+ */
 public final class StreamChecks {
 
     /** The largest question: all conditions and moves with the longest names. */
@@ -56,7 +59,9 @@ public final class StreamChecks {
         this.readPoints = learner.readPoints();
     }
 
-    /** Returns the protocol level at which the log is read. Whoever asks is about to use streams, so the index begins. */
+    /**
+     * Returns the protocol level at which the log is read. Whoever asks is about to use streams, so the index begins.
+     */
     public int level() throws InterruptedException {
         index.start();
         int level = consumers.ask(LogState::level);
@@ -68,7 +73,10 @@ public final class StreamChecks {
         return consumers.ask(LogState::level);
     }
 
-    /** Waits until the log has begun, so that it has an id, and until this learner has all that was delivered anywhere before. */
+    /**
+     * Waits until the log has begun, so that it has an id, and until this learner has all that was delivered anywhere
+     * before.
+     */
     public void awaitPresent() throws InterruptedException {
         var unused = ReadPosition.await(readPoints, Map.of());
         for (long end = System.nanoTime() + BEGIN_NANOS; log.last() == 0; Thread.sleep(BEGIN_POLL)) {

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One WebSocket that reads the delivered log, on a virtual thread of its own and at its own position. A client that does
- * not read holds back only its own thread: sending waits, nothing is queued, and what it has not read yet it finds in the
- * log. One that gives no sign of life, neither takes what is sent nor answers a ping, is let go.
+ * One WebSocket that reads the delivered log, on a virtual thread of its own and at its own position. A client that
+ * does not read holds back only its own thread: sending waits, nothing is queued, and what it has not read yet it finds
+ * in the log. One that gives no sign of life, neither takes what is sent nor answers a ping, is let go.
  */
 public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
 
@@ -28,7 +28,10 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private static final long BYTES_A_READ = 1 << 20;
     private static final long NOT_BEHIND = Long.MAX_VALUE;
     public static final long PING_NANOS = TimeUnit.SECONDS.toNanos(15);
-    /** How long a paused learner keeps a client that has read all: long enough that one with no other learner does not come back at once. */
+    /**
+     * How long a paused learner keeps a client that has read all: long enough that one with no other learner does not
+     * come back at once.
+     */
     public static final long PAUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int GREETINGS = 10;
     private static final long GREETING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -129,8 +132,8 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     }
 
     /**
-     * Waits until the client has answered a ping, or has had the time to. The JDK's client (25.0.3) loses what comes while
-     * it completes the handshake: a lost ping does no harm, a lost part of a value would.
+     * Waits until the client has answered a ping, or has had the time to. The JDK's client (25.0.3) loses what comes
+     * while it completes the handshake: a lost ping does no harm, a lost part of a value would.
      */
     private void greet() throws InterruptedException, IOException {
         boolean isThere = !socket.isRemote();

@@ -3,7 +3,10 @@ package io.synod.node.reading;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The connection to a {@link Subscriber}'s client. Only that subscriber's thread sends, and a send waits while the client does not read. */
+/**
+ * The connection to a {@link Subscriber}'s client. Only that subscriber's thread sends, and a send waits while the
+ * client does not read.
+ */
 public interface SubscriberSocket {
 
     /** Names the connection in the log and in the name of its thread. */

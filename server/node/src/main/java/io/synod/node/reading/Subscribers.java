@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * Those who read the delivered log at present: WebSockets, and streams of {@code GET /api/values}. There are only so many.
- * When the service stops they are told so first of all, and who waits for a page is answered, so that the web server need
- * not wait for them. Thread-safe.
+ * Those who read the delivered log at present: WebSockets, and streams of {@code GET /api/values}. There are only so
+ * many. When the service stops they are told so first of all, and who waits for a page is answered, so that the web
+ * server need not wait for them. Thread-safe.
  */
 public final class Subscribers implements AutoCloseable {
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivered log, page by page. With {@code wait} an empty page is held back until there is something to tell, so a client
- * that follows the log need not ask again and again. Thread-safe.
+ * The delivered log, page by page. With {@code wait} an empty page is held back until there is something to tell, so a
+ * client that follows the log need not ask again and again. Thread-safe.
  */
 public final class ValuePages {
 
@@ -51,7 +51,7 @@ public final class ValuePages {
             @JsonDoc("False if the read reaches back to the earliest value that is retained, and retention"
                     + " has dropped earlier ones") boolean complete,
             @JsonDoc("Why the learner delivers no more") @JsonInclude(Include.NON_NULL) @Nullable String stopped,
-            @JsonDoc("Why the learner delivers nothing for now") @JsonInclude(Include.NON_NULL) @Nullable String paused) {}
+            @JsonDoc("Why the learner delivers nothing now") @JsonInclude(Include.NON_NULL) @Nullable String paused) {}
 
     /** The room in memory for one request's page. A request that waits for values holds none. */
     public interface Room {
@@ -161,8 +161,8 @@ public final class ValuePages {
         }
 
         /**
-         * Reads from a position on, or from the start; ends with the first values, at the end of the log, or when enough was looked
-         * at in vain.
+         * Reads from a position on, or from the start; ends with the first values, at the end of the log, or when
+         * enough was looked at in vain.
          *
          * @return where to continue
          */

@@ -14,8 +14,8 @@ import tools.jackson.databind.ser.std.StdSerializer;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
- * Writes ids of 64 bits as text, as logs and the command line write them too: anyone who reads JSON into numbers of 53 bits, as
- * JavaScript does, would take one id for another.
+ * Writes ids of 64 bits as text, as logs and the command line write them too: anyone who reads JSON into numbers of 53
+ * bits, as JavaScript does, would take one id for another.
  */
 public final class NodeJson {
 

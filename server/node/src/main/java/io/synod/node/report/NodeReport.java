@@ -36,7 +36,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code GET /actuator/paxos} shows: who this node is, how its loop and socket do, whom it knows, and each role's view. */
+/**
+ * What {@code GET /actuator/paxos} shows: who this node is, how its loop and socket do, whom it knows, and each role's
+ * view.
+ */
 public final class NodeReport {
 
     /** A loop that is well comes round about every second; one that has not for this long is stuck. */
@@ -90,14 +93,16 @@ public final class NodeReport {
             Map<String, Long> rejected, KeyInfo keys, String path) {}
 
     /**
-     * The ids of the keys that datagrams are sealed with: {@code sending} is 0 for plain text, {@code accepted} all that are
-     * opened, {@code underOther} how many datagrams were acted on that were sealed with another than {@code sending}.
-     * {@code fingerprints} are those of the accepted keys ({@link KeyFile#fingerprints}).
+     * The ids of the keys that datagrams are sealed with: {@code sending} is 0 for plain text, {@code accepted} all
+     * that are opened, {@code underOther} how many datagrams were acted on that were sealed with another than
+     * {@code sending}. {@code fingerprints} are those of the accepted keys ({@link KeyFile#fingerprints}).
      */
     public record KeyInfo(int sending, List<Integer> accepted, long underOther, @Nullable String problem,
             List<String> fingerprints) {}
 
-    /** A configured node; {@code silentMillis} is null before anything came from it, {@code keyId} is 0 for plain text. */
+    /**
+     * A configured node; {@code silentMillis} is null before anything came from it, {@code keyId} is 0 for plain text.
+     */
     public record PeerInfo(String node, String configured, @Nullable String address, @Nullable String problem,
             @Nullable Long silentMillis, int keyId) {}
 

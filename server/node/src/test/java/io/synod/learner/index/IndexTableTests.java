@@ -29,7 +29,10 @@ class IndexTableTests {
         RocksDB.loadLibrary();
     }
 
-    /** One name has more entries than one lookup gathers, one is the prefix of another, and the damaged instances must stop every reader. */
+    /**
+     * One name has more entries than one lookup gathers, one is the prefix of another, and the damaged instances must
+     * stop every reader.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"a", "ab", "rare", "none", "a*", "rare,ab"})
     void aReaderMeetsExactlyTheInstancesOfItsStreamsAndTheDamagedOnesAlsoAfterARestart(String names)

@@ -201,7 +201,9 @@ class LogWatchTests {
         }
     }
 
-    /** One thread looks at values for all who want one session's: what it cannot read, those find out for themselves. */
+    /**
+     * One thread looks at values for all who want one session's: what it cannot read, those find out for themselves.
+     */
     @Test
     void damageWakesThoseWhoWantOneSessionAndEndsNobodysWaitingForWhatComesAfterIt() throws Exception {
         AtomicLong last = new AtomicLong(4);

@@ -289,7 +289,10 @@ class DurableLearnerStoreTests {
         }
     }
 
-    /** F04: what a reader finds damaged long after the start is known from then on, here and at the next start; the rest continues. */
+    /**
+     * F04: what a reader finds damaged long after the start is known from then on, here and at the next start; the rest
+     * continues.
+     */
     @Test
     void whatAReaderFindsDamagedIsRememberedAndTheStoreGoesOn() throws Exception {
         List<Delivered> delivered = storeWithAFlippedBit();
@@ -419,7 +422,9 @@ class DurableLearnerStoreTests {
         }
     }
 
-    /** F04: where the log is sorted already, a damaged part is refused when it is needed, and never taken for an end. */
+    /**
+     * F04: where the log is sorted already, a damaged part is refused when it is needed, and never taken for an end.
+     */
     @Test
     void aFlippedBitInASortedFileIsRefusedByTheReplayOrByWhoReadsIt() throws IOException {
         try (StoreRig rig = StoreRig.open(directory())) {

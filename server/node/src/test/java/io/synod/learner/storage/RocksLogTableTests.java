@@ -69,7 +69,10 @@ class RocksLogTableTests {
         }
     }
 
-    /** Much at a time is written once, to a file of its own; the next life finds that and the little before and after it. */
+    /**
+     * Much at a time is written once, to a file of its own; the next life finds that and the little before and after
+     * it.
+     */
     @Test
     void muchIsWrittenOnceAndIsThereAfterAKill() throws IOException {
         int[] bytes = {LITTLE, MUCH, LITTLE, MUCH, MUCH, LITTLE};

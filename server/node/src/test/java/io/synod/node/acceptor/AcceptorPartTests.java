@@ -99,7 +99,8 @@ class AcceptorPartTests {
     void anAcceptorThatStaysOutSaysHowItIsBroughtBack() {
         assertThat(AcceptorStatusLogger.words(1, Status.OUT, "it has lost what it knew", RejoinRemedy.REJOIN))
                 .isEqualTo(
-                        "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin) brings it back");
+                        "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin)"
+                                + " brings it back");
         assertThat(AcceptorStatusLogger.words(1, Status.OUT, "EIO", RejoinRemedy.EMPTY_AND_REJOIN))
                 .contains("empty its directory");
         assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", RejoinRemedy.NEW_CLUSTER))

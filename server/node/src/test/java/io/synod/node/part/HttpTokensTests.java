@@ -38,7 +38,8 @@ class HttpTokensTests {
     @CsvSource(delimiter = '|', textBlock = """
             ops:operator                   | p is '(2 parts)'; must be NAME:ROLE:HASH
             o ps:operator:x                | p is '(another name)'; the name must be 1 to 64 letters
-            ops:king:x                     | p is 'ops:...'; the role, the second part, must be reader, submitter or operator
+            ops:king:x                     | p is 'ops:...'; the role, the second part, must be reader, submitter or \
+            operator
             ops:reader:my-secret-token     | p is 'ops:reader:...'; the hash, the third part, must be a SHA-256
             """)
     void anythingElseIsRefusedByOneLineThatDoesNotRepeatWhatMayBeASecret(String entry, String line) {

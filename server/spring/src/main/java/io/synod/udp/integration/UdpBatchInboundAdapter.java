@@ -16,9 +16,9 @@ import org.springframework.integration.ip.udp.inbound.AbstractInternetProtocolRe
  * {@link DatagramBatch}, on one thread and in the order of arrival. Starting it binds the socket and starts the thread;
  * stopping it gives both back. {@link #isListening} is true exactly while datagrams are received.
  *
- * <p>With an {@link EventLoop} the thread is the loop's: the loop asks for batches by {@link #drain} when it comes round,
- * and stopping the adapter stops the loop in good order. Without one, the adapter drains and waits by itself, and an
- * exception from downstream is logged and goes by.
+ * <p>With an {@link EventLoop} the thread is the loop's: the loop asks for batches by {@link #drain} when it comes
+ * round, and stopping the adapter stops the loop in good order. Without one, the adapter drains and waits by itself,
+ * and an exception from downstream is logged and goes by.
  */
 public class UdpBatchInboundAdapter extends AbstractInternetProtocolReceivingChannelAdapter {
 
@@ -53,7 +53,9 @@ public class UdpBatchInboundAdapter extends AbstractInternetProtocolReceivingCha
         return "udp:batch-inbound-channel-adapter";
     }
 
-    /** Not here: the socket is shared with the outbound handler, and {@link UdpSettings} says how large its buffers are. */
+    /**
+     * Not here: the socket is shared with the outbound handler, and {@link UdpSettings} says how large its buffers are.
+     */
     @Override
     public void setSoSendBufferSize(int size) {
         throw new UnsupportedOperationException("buffer sizes are set in the settings of the UDP endpoint");

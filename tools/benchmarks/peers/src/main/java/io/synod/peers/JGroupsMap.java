@@ -10,8 +10,9 @@ import org.jgroups.raft.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The map of each server of JGroups-raft. Entries begin with eight bytes for the client. An operation on the map follows
- * as a byte, the key and the value; zeros, or nothing, leave the map alone. What it answers begins with its length.
+ * The map of each server of JGroups-raft. Entries begin with eight bytes for the client. An operation on the map
+ * follows as a byte, the key and the value; zeros, or nothing, leave the map alone. What it answers begins with its
+ * length.
  */
 final class JGroupsMap implements StateMachine {
 

@@ -7,7 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
 
-/** One of three members of JGroups-raft, with its callers in its own process. Its arguments are those of {@link JGroupsNode}. */
+/**
+ * One of three members of JGroups-raft, with its callers in its own process. Its arguments are those of
+ * {@link JGroupsNode}.
+ */
 public final class JGroupsMember implements Entries {
 
     private static final long ELECTION_SECONDS_MAX = 30;
@@ -17,8 +20,9 @@ public final class JGroupsMember implements Entries {
     private final boolean isLinearizable;
 
     /**
-     * @param isLinearizable whether gets go through the log. The leader answers {@code getAsync} without asking another member, unless a
-     *     put is waiting beside the get. So a leader that was deposed would answer {@code getAsync} from an outdated map
+     * @param isLinearizable whether gets go through the log. The leader answers {@code getAsync} without asking another
+     *     member, unless a put is waiting beside the get. So a leader that was deposed would answer {@code getAsync}
+     *     from an outdated map
      */
     private JGroupsMember(RaftHandle raft, boolean isLinearizable) {
         this.raft = raft;
@@ -57,7 +61,8 @@ public final class JGroupsMember implements Entries {
     }
 
     private static byte[] entry(byte operation, int key, byte[] value) {
-        return ByteBuffer.allocate(JGroupsMap.HEAD_BYTES + value.length).putLong(0).put(operation).putInt(key).put(value)
+        return ByteBuffer.allocate(JGroupsMap.HEAD_BYTES + value.length).putLong(0).put(operation).putInt(key)
+                .put(value)
                 .array();
     }
 }

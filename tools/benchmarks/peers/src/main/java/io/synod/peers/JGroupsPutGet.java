@@ -16,7 +16,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Puts the {@link JGroupsMap} of the leader under load. All callers share one connection. Its own argument is the first port. */
+/**
+ * Puts the {@link JGroupsMap} of the leader under load. All callers share one connection. Its own argument is the first
+ * port.
+ */
 public final class JGroupsPutGet implements Entries {
 
     private static final int TIMEOUT_SECONDS = 10;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs loads in the process of an embedded member, one for each line of {@code NUMBER CALLERS BYTES WARMUP-MILLIS MILLIS GETS}.
- * {@code GETS} is {@code linearizable} or {@code local}.
+ * Runs loads in the process of an embedded member, one for each line of
+ * {@code NUMBER CALLERS BYTES WARMUP-MILLIS MILLIS GETS}. {@code GETS} is {@code linearizable} or {@code local}.
  */
 final class MemberLoads {
 

@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Callers that each put and get by turns, one operation after the other. They get any key, and put to keys of their own,
- * values that begin with the time: so each get can tell whether it missed a put that had returned before.
+ * Callers that each put and get by turns, one operation after the other. They get any key, and put to keys of their
+ * own, values that begin with the time: so each get can tell whether it missed a put that had returned before.
  */
 final class PutGet {
 

@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Random;
 
-/** One of three embedded members, sealed, each with a copy of the map. Its arguments are {@code ID PORT memory|durable DIRECTORY}. */
+/**
+ * One of three embedded members, sealed, each with a copy of the map. Its arguments are
+ * {@code ID PORT memory|durable DIRECTORY}.
+ */
 public final class SynodMember {
 
     private SynodMember() {}

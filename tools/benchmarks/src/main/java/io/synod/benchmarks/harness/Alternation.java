@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets two loads take turns of half a second, by SIGSTOP and SIGCONT. The speed of a virtual machine drifts by more within a
- * minute than most changes gain, and in turns so short both loads meet the same drift.
+ * Lets two loads take turns of half a second, by SIGSTOP and SIGCONT. The speed of a virtual machine drifts by more
+ * within a minute than most changes gain, and in turns so short both loads meet the same drift.
  */
 public final class Alternation {
 

@@ -13,7 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A local cluster of a {@link Testbed}. The script {@code synod} of a checkout starts, loads and stops it, as a user would. */
+/**
+ * A local cluster of a {@link Testbed}. The script {@code synod} of a checkout starts, loads and stops it, as a user
+ * would.
+ */
 public final class BenchCluster {
 
     private static final int STOP_SECONDS_MAX = 60;

@@ -56,7 +56,9 @@ public final class Child implements AutoCloseable {
         return output();
     }
 
-    /** Throws a {@link CommandFailure} with the last lines of the process if it has ended with a status other than 0. */
+    /**
+     * Throws a {@link CommandFailure} with the last lines of the process if it has ended with a status other than 0.
+     */
     public void requireNoFailure() throws IOException {
         if (!process.isAlive() && process.exitValue() != 0) {
             throw failure("ended with status " + process.exitValue());
@@ -101,7 +103,9 @@ public final class Child implements AutoCloseable {
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())));
     }
 
-    /** Waits at most so long for the end of the process. An interrupt does not shorten the wait, since clean-ups use it. */
+    /**
+     * Waits at most so long for the end of the process. An interrupt does not shorten the wait, since clean-ups use it.
+     */
     boolean endsWithin(int seconds) {
         return process.onExit().thenApply(_ -> true).completeOnTimeout(false, seconds, TimeUnit.SECONDS).join();
     }

@@ -16,7 +16,8 @@ public record Figure(double perSecond, double p50Micros) {
     private static final String RATE = "valuesPerSecond";
 
     /**
-     * Reads the report of the load generator from a program's output, where a peer's library may have logged other lines.
+     * Reads the report of the load generator from a program's output, where a peer's library may have logged other
+     * lines.
      *
      * @throws CommandFailure if there is no report
      */

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a program of the benchmarks is started: the options of its JVM, which are part of the method, and its class path. */
+/**
+ * How a program of the benchmarks is started: the options of its JVM, which are part of the method, and its class path.
+ */
 public record Jvm(List<String> options, String classPath) {
 
     /** The checkout whose benchmarks run. */

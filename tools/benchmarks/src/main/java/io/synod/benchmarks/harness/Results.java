@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The figures of a benchmark, by row (the load) and column (what is compared). Each figure is printed as progress when it comes.
- * Closing prints a table in Markdown, with the medians of the turns and the ratios of the first column to each other one, so an
- * interrupted benchmark still shows what it has. For one thread.
+ * The figures of a benchmark, by row (the load) and column (what is compared). Each figure is printed as progress when
+ * it comes. Closing prints a table in Markdown, with the medians of the turns and the ratios of the first column to
+ * each other one, so an interrupted benchmark still shows what it has. For one thread.
  */
 public final class Results implements AutoCloseable {
 
@@ -52,8 +52,8 @@ public final class Results implements AutoCloseable {
     }
 
     /**
-     * Runs the next turn of a row: one measurement for each column from the first on. Every second turn runs them backwards, so
-     * that a machine whose speed drifts favours no column.
+     * Runs the next turn of a row: one measurement for each column from the first on. Every second turn runs them
+     * backwards, so that a machine whose speed drifts favours no column.
      */
     public void turn(String row, Measurement... measurements) throws IOException, InterruptedException {
         boolean backwards = cells(row).getFirst().size() % 2 == 1;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A temporary directory, and the processes and clusters that a benchmark starts in it. Closing ends all of them and deletes the
- * directory. For one thread.
+ * A temporary directory, and the processes and clusters that a benchmark starts in it. Closing ends all of them and
+ * deletes the directory. For one thread.
  */
 public final class Testbed implements AutoCloseable {
 

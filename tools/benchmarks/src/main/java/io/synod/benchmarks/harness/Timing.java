@@ -3,11 +3,14 @@ package io.synod.benchmarks.harness;
 import io.synod.cluster.Ranges;
 import picocli.CommandLine.Option;
 
-/** How long one load runs. As a mixin it gives a benchmark the two options, with what the constructor got as defaults. */
+/**
+ * How long one load runs. As a mixin it gives a benchmark the two options, with what the constructor got as defaults.
+ */
 public final class Timing {
 
     @Option(names = "--warmup", paramLabel = "TIME",
-            description = "How long each load runs before it is measured; other warm-ups grow with it. Default: ${DEFAULT-VALUE}.")
+            description = "How long each load runs before it is measured; other warm-ups grow with it. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private Span warmup;
 
     @Option(names = "--duration", paramLabel = "TIME",

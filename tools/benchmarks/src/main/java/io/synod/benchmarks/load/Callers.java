@@ -33,8 +33,8 @@ public final class Callers {
     }
 
     /**
-     * Has each caller repeat and time an operation until the load is over. One operation comes before the warm-up, since the first
-     * one may have to wait until a copy has caught up with the log.
+     * Has each caller repeat and time an operation until the load is over. One operation comes before the warm-up,
+     * since the first one may have to wait until a copy has caught up with the log.
      */
     static void repeat(LoadGenerator load, Work operation) throws Exception {
         operation.run(0);

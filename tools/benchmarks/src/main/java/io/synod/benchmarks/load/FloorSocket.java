@@ -12,7 +12,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A blocking socket on loopback for {@link FloorTarget}. Its datagrams have a head and so many zeros, sealed by a key that is no secret. */
+/**
+ * A blocking socket on loopback for {@link FloorTarget}. Its datagrams have a head and so many zeros, sealed by a key
+ * that is no secret.
+ */
 final class FloorSocket implements AutoCloseable {
 
     /**

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What this machine takes for the datagrams and syncs of one instance, between processes that do nothing else. A client sends to a proposer,
- * that to three acceptors, and each of these writes to a file that need not grow, syncs it, and answers the client, which waits for two.
+ * What this machine takes for the datagrams and syncs of one instance, between processes that do nothing else. A client
+ * sends to a proposer, that to three acceptors, and each of these writes to a file that need not grow, syncs it, and
+ * answers the client, which waits for two.
  *
- * <p>Its own arguments are {@code DIRECTORY memory|durable whole|bare}. The whole floor sends all that Synod does, sealed: votes also go to the
- * proposer and a learner, and the values to the client and the learner, which stores them. The bare one has no seals and no learner.
+ * <p>Its own arguments are {@code DIRECTORY memory|durable whole|bare}. The whole floor sends all that Synod does,
+ * sealed: votes also go to the proposer and a learner, and the values to the client and the learner, which stores them.
+ * The bare one has no seals and no learner.
  */
 public final class FloorTarget {
 

@@ -40,7 +40,10 @@ public final class LibraryTarget implements LoadTarget {
         }
     }
 
-    /** One chain of calls in so many is timed: a clock and a histogram cost as much as an append, and synod bench times whole blocks. */
+    /**
+     * One chain of calls in so many is timed: a clock and a histogram cost as much as an append, and synod bench times
+     * whole blocks.
+     */
     private static final int TIMED_EVERY = 50;
 
     private final Path clusterFile;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The main method of every target. Its arguments are {@code OUTSTANDING VALUE-BYTES WARMUP-MILLIS MILLIS}, and then the target's
- * own. It prints the report that {@code synod bench --format json} prints, and ends the process.
+ * The main method of every target. Its arguments are {@code OUTSTANDING VALUE-BYTES WARMUP-MILLIS MILLIS}, and then the
+ * target's own. It prints the report that {@code synod bench --format json} prints, and ends the process.
  */
 public final class LoadProgram {
 

@@ -12,8 +12,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Submits by {@code POST /api/values}, one value after the other over each of some connections that stay open. Its own arguments
- * are {@code HOST:PORT POST|OPTIONS}. The method {@code OPTIONS} submits nothing, and so shows what HTTP alone costs.
+ * Submits by {@code POST /api/values}, one value after the other over each of some connections that stay open. Its own
+ * arguments are {@code HOST:PORT POST|OPTIONS}. The method {@code OPTIONS} submits nothing, and so shows what HTTP
+ * alone costs.
  */
 public final class PostTarget implements LoadTarget {
 

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Submits over one connection to {@code /ws/submit}, a hundred values in a frame, and times none of them. Its own arguments are
- * {@code HOST:PORT binary|json}.
+ * Submits over one connection to {@code /ws/submit}, a hundred values in a frame, and times none of them. Its own
+ * arguments are {@code HOST:PORT binary|json}.
  */
 public final class SubmitSocketTarget implements WebSocket.Listener {
 

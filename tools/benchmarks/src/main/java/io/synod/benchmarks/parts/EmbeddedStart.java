@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts a single embedded node in this new JVM, and appends one value. It prints the milliseconds from the beginning of
- * {@code main} to that value's position, and how many megabytes more are resident when the node has been idle for a moment. Its
- * argument is the node's directory; without one the node is in memory.
+ * Starts a single embedded node in this new JVM, and appends one value. It prints the milliseconds from the beginning
+ * of {@code main} to that value's position, and how many megabytes more are resident when the node has been idle for a
+ * moment. Its argument is the node's directory; without one the node is in memory.
  */
 public final class EmbeddedStart {
 

@@ -22,8 +22,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What it takes to seal and to open a datagram, to find that one is forged, and to derive the key of a sender's life, beside
- * the check of a datagram in plain text.
+ * What it takes to seal and to open a datagram, to find that one is forged, and to derive the key of a sender's life,
+ * beside the check of a datagram in plain text.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -16,8 +16,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 
 /**
- * Fills an acceptor's store with a million instances and ends as if killed ({@code fill DIRECTORY BYTES}), or reads and checks
- * that store ({@code recover DIRECTORY}). Each prints how long it took.
+ * Fills an acceptor's store with a million instances and ends as if killed ({@code fill DIRECTORY BYTES}), or reads and
+ * checks that store ({@code recover DIRECTORY}). Each prints how long it took.
  */
 public final class StoreRecovery {
 

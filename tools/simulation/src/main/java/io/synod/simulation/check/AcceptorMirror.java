@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one acceptor's store contains, kept from its durable writes. Checks each write against what was there (S1, S3), and
- * each message that leaves the acceptor against what is durable at that moment (S2).
+ * What one acceptor's store contains, kept from its durable writes. Checks each write against what was there (S1, S3),
+ * and each message that leaves the acceptor against what is durable at that moment (S2).
  */
 public final class AcceptorMirror {
 

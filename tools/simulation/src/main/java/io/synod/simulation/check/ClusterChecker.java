@@ -39,8 +39,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Sees every write that becomes durable, every message that leaves its sender and every output, and checks them against the
- * rules and against each other.
+ * Sees every write that becomes durable, every message that leaves its sender and every output, and checks them against
+ * the rules and against each other.
  */
 public final class ClusterChecker {
 
@@ -57,7 +57,10 @@ public final class ClusterChecker {
     /** The learners that an operator has asked to exclude, which goes below {@code trimMin} on purpose. */
     private final BitSet excluded = new BitSet();
 
-    /** The highest trim point that a beacon has named. An acceptor drops instances before that is durable, and may be lost since. */
+    /**
+     * The highest trim point that a beacon has named. An acceptor drops instances before that is durable, and may be
+     * lost since.
+     */
     private long dropped;
 
     /** The last instance that was taken over from a former log. */
@@ -470,7 +473,9 @@ public final class ClusterChecker {
         }
     }
 
-    /** A learner may stop only where an instance that it lacks is trimmed, its store has failed or is of another log. */
+    /**
+     * A learner may stop only where an instance that it lacks is trimmed, its store has failed or is of another log.
+     */
     private void checkStop(int learner, LearnerStopped stopped) {
         LearnerMirror mirror = learners.get(learner);
         mirror.stop();

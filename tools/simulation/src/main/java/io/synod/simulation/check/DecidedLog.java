@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts all votes as no node can: each accept counts as soon as it is durable at its acceptor. Checks that a ballot has one
- * batch for an instance (S5), that an instance has one decided batch (S6, S7), and that nothing else is proposed above a
- * decision (S4).
+ * Counts all votes as no node can: each accept counts as soon as it is durable at its acceptor. Checks that a ballot
+ * has one batch for an instance (S5), that an instance has one decided batch (S6, S7), and that nothing else is
+ * proposed above a decision (S4).
  */
 public final class DecidedLog {
 

@@ -42,7 +42,10 @@ final class LearnerMirror {
         recorded = instance;
     }
 
-    /** The instance up to which all is durable and not known to be damaged; without a store, up to which all is recorded. */
+    /**
+     * The instance up to which all is durable and not known to be damaged; without a store, up to which all is
+     * recorded.
+     */
     long durable() {
         return hasStore ? Math.min(stored, sound) : recorded;
     }

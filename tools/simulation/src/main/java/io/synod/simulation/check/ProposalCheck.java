@@ -13,9 +13,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what one incarnation of a proposer proposes against the promises that it was given (rule S4): the pages of some
- * phase-1 quorum must cover the instance, and the batch must be that of the highest ballot they report, or may be any if they
- * report none. Nothing may be proposed at or below a trim point that a page named. Only the stores count that decide the instance (M5).
+ * Checks what one incarnation of a proposer proposes against the promises that it was given (rule S4): the pages of
+ * some phase-1 quorum must cover the instance, and the batch must be that of the highest ballot they report, or may be
+ * any if they report none. Nothing may be proposed at or below a trim point that a page named. Only the stores count
+ * that decide the instance (M5).
  */
 public final class ProposalCheck {
 
@@ -108,7 +109,9 @@ public final class ProposalCheck {
                 reports);
     }
 
-    /** Adds what an acceptor's pages report of an instance, null for nothing accepted; adds nothing if none covers it. */
+    /**
+     * Adds what an acceptor's pages report of an instance, null for nothing accepted; adds nothing if none covers it.
+     */
     private void report(int acceptor, long instance, Map<Integer, @Nullable AcceptedEntry> reports) {
         boolean covered = false;
         AcceptedEntry highest = null;

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes what is to be delivered from the decided log, value by value, in the plainest way that {@code docs/protocol.md}
- * allows (rules S8 and T1 to T4). What learners deliver is checked against it.
+ * Computes what is to be delivered from the decided log, value by value, in the plainest way that
+ * {@code docs/protocol.md} allows (rules S8 and T1 to T4). What learners deliver is checked against it.
  */
 public final class ReferenceSessions {
 

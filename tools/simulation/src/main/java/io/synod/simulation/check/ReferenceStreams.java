@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges appends by every stream that the log ever had, without a bound (rules T1, T5, T7 and T8). It keeps no table and no floor:
- * what learners may have forgotten is worked out for each condition, and can only make it fail.
+ * Judges appends by every stream that the log ever had, without a bound (rules T1, T5, T7 and T8). It keeps no table
+ * and no floor: what learners may have forgotten is worked out for each condition, and can only make it fail.
  */
 public final class ReferenceStreams {
 
@@ -81,7 +81,10 @@ public final class ReferenceStreams {
         return verdict == Verdict.HELD ? move(append.moves()) : verdict;
     }
 
-    /** Whether the stream is none of the newest, and another that is none of them could have a value from the condition's place on. */
+    /**
+     * Whether the stream is none of the newest, and another that is none of them could have a value from the
+     * condition's place on.
+     */
     private boolean isTooOld(AtomicAppend.Condition condition, int remembered) {
         Place first = begin == null ? Place.NOWHERE : begin;
         int newer = 0;

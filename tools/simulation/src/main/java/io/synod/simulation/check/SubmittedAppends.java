@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Every append that was submitted, and its turn in the log. Checks that what users are told is true (rules T3, T4 and T7). */
+/**
+ * Every append that was submitted, and its turn in the log. Checks that what users are told is true (rules T3, T4 and
+ * T7).
+ */
 public final class SubmittedAppends {
 
     /** What an append comes to in its turn. */
@@ -63,7 +66,8 @@ public final class SubmittedAppends {
             this.serial = serial;
             this.key = key;
             this.append = append;
-            // A condition that always holds tells this attempt from all others, and is no part of what its key stands for.
+            // A condition that always holds tells this attempt from all others, and is no part of what its key stands
+            // for.
             AtomicAppend.Condition name =
                     new AtomicAppend.Condition("attempt-" + serial, new Place(ProtocolLimits.INSTANCE_MAX, 0));
             this.bytes = append.withConditions(Stream.concat(append.conditions().stream(), Stream.of(name)).toList())
@@ -175,7 +179,10 @@ public final class SubmittedAppends {
         count(attempt);
     }
 
-    /** Returns the others that took an attempt's key in the instance of its turn. A learner that lacks the verdict tells of those. */
+    /**
+     * Returns the others that took an attempt's key in the instance of its turn. A learner that lacks the verdict tells
+     * of those.
+     */
     private Stream<Attempt> heldBeside(Attempt attempt) {
         return attempts.stream().filter(other -> other.key.equals(attempt.key) && other.had(
                 held -> held.verdict == Verdict.HELD && attempt.had(turn -> turn.instance == held.instance)));

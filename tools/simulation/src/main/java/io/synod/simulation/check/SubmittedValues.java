@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that was submitted, and its outcome. Checks that only submitted values are delivered, each at most once and a
- * session's in the order of submission, and that each outcome that a user is given is true (rules S8 and S9). Of the values
- * under an idempotency key one is delivered, and all who submitted it are given the same outcome.
+ * Everything that was submitted, and its outcome. Checks that only submitted values are delivered, each at most once
+ * and a session's in the order of submission, and that each outcome that a user is given is true (rules S8 and S9). Of
+ * the values under an idempotency key one is delivered, and all who submitted it are given the same outcome.
  */
 public final class SubmittedValues {
 
@@ -82,7 +82,10 @@ public final class SubmittedValues {
         }
     }
 
-    /** What a value's bytes follow from. The bytes themselves are not kept, since a run may submit gigabytes that are refused. */
+    /**
+     * What a value's bytes follow from. The bytes themselves are not kept, since a run may submit gigabytes that are
+     * refused.
+     */
     private record Recipe(long serial, int user, int length, List<String> streams) {
 
         Bytes bytes() {
@@ -235,7 +238,9 @@ public final class SubmittedValues {
                 last == null || last < serial, "S8", "session %s delivers %s after %d", session, submission, last);
     }
 
-    /** Another log continues after an instance: what was delivered later was not, though users may have been told so. */
+    /**
+     * Another log continues after an instance: what was delivered later was not, though users may have been told so.
+     */
     void continueAfter(long last) {
         lastSerials.clear();
         for (Submission submission : submissions) {

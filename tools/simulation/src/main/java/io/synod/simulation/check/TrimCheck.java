@@ -18,8 +18,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees what learners say to one incarnation of an acceptor, and that it trims only what the trim quorum of them has reported, or
- * the smaller one where it is nearly full or members have changed (rule S9).
+ * Sees what learners say to one incarnation of an acceptor, and that it trims only what the trim quorum of them has
+ * reported, or the smaller one where it is nearly full or members have changed (rule S9).
  */
 public final class TrimCheck {
 
@@ -79,7 +79,10 @@ public final class TrimCheck {
         bytes = view.storedBytes();
     }
 
-    /** Other members belong to the cluster: what a learner reported counts only if it was one of those before, too (rule M21). */
+    /**
+     * Other members belong to the cluster: what a learner reported counts only if it was one of those before, too (rule
+     * M21).
+     */
     public void use(Memberships memberships, long nowNanos) {
         Membership newest = memberships.newest();
         Membership before = memberships.previous();
@@ -101,7 +104,10 @@ public final class TrimCheck {
         }
     }
 
-    /** The acceptor, which is of a log, is given a message of a learner: what one of another log asks for or reports counts for nothing. */
+    /**
+     * The acceptor, which is of a log, is given a message of a learner: what one of another log asks for or reports
+     * counts for nothing.
+     */
     public void received(Sender from, Message message, LogId log, long nowNanos) {
         if (message instanceof TrimRequest request && !request.logId().equals(log)) {
             return;
@@ -126,7 +132,10 @@ public final class TrimCheck {
         }
     }
 
-    /** Under one storage id reports only rise; within one incarnation of a learner, so do the generations of storage ids. */
+    /**
+     * Under one storage id reports only rise; within one incarnation of a learner, so do the generations of storage
+     * ids.
+     */
     private boolean isOutdated(Sender from, Report report) {
         Report before = reports[from.id()];
         if (before == null) {
@@ -175,7 +184,8 @@ public final class TrimCheck {
                 : Math.max(limits.min(), point <= lastOfFormer ? Math.min(quorum, heard) : quorum);
         if (durable < Math.max(1, Math.min(needed, waitedFor))) {
             throw RunFailure.safety("S9",
-                    "%s trims to %d, which is durable at %d of the %d learners that it waits for; %d are needed (it is %s full)",
+                    "%s trims to %d, which is durable at %d of the %d learners that it waits for; %d are needed (it"
+                            + " is %s full)",
                     self, point, durable, waitedFor, needed, nearlyFull ? "nearly" : "not nearly");
         }
     }

@@ -1,4 +1,7 @@
-/** Checkers that stand outside the roles: they see everything and check it against the rules of {@code docs/protocol.md}. */
+/**
+ * Checkers that stand outside the roles: they see everything and check it against the rules of
+ * {@code docs/protocol.md}.
+ */
 @NullMarked
 package io.synod.simulation.check;
 

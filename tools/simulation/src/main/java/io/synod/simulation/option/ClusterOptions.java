@@ -31,8 +31,8 @@ import io.synod.simulation.random.SeededRandom;
  * @param trimSlack how many of the newest instances it leaves
  * @param tight whether queues and tables are so small that they are often full
  * @param learnerMemory whether learners forget everything in a crash
- * @param excludeNanos how long a learner must have been silent to be excluded from the trim quorum when an operator asks for it;
- *     0 if nobody does
+ * @param excludeNanos how long a learner must have been silent to be excluded from the trim quorum when an operator
+ *     asks for it; 0 if nobody does
  * @param snapshotInstances after how many instances a learner takes a snapshot
  * @param sealed whether datagrams are sealed, with keys that are rotated
  */

@@ -8,7 +8,8 @@ import io.synod.simulation.random.SeededRandom;
  * @param fullNanosMean between disks of learners that are nearly full for a while
  * @param failureNanosMean between stores of learners that fail
  * @param otherLogNanosMean between learners that are started on the store of another log
- * @param wrongShare how often, of 1, a learner gives another a batch that was not decided, where acceptors show which was
+ * @param wrongShare how often, of 1, a learner gives another a batch that was not decided, where acceptors show which
+ *     was
  */
 public record LearnerFaultOptions(
         long fullNanosMean, long failureNanosMean, long otherLogNanosMean, double wrongShare) {

@@ -10,8 +10,8 @@ import io.synod.simulation.random.SeededRandom;
  * @param spareLearners how many learners do; in a cluster of replicas those of the same nodes
  * @param changeNanosMean the mean time between two looks at whether something can be changed; 0 if nobody looks
  * @param distance how many instances after the one in which they are decided members take over
- * @param recoveryNanosMean the mean time between two losses of all acceptors' stores, after each of which another log continues from what
- *     learners or a backup have; 0 for never
+ * @param recoveryNanosMean the mean time between two losses of all acceptors' stores, after each of which another log
+ *     continues from what learners or a backup have; 0 for never
  * @param upgradeNanos when nodes begin to be restarted with a build that speaks the newest protocol level; 0 for never
  * @param mistakeShare how often, of 1, an operator makes a mistake
  * @param formingLevel the protocol level that the first log is formed with

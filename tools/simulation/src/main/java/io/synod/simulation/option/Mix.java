@@ -2,11 +2,15 @@ package io.synod.simulation.option;
 
 /** Which part of the space of options seeds are drawn from. */
 public enum Mix {
-    /** Everything but streams, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
+    /**
+     * Everything but streams, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}.
+     */
     BROAD,
     /** Small clusters with few instances whose nodes crash and restart often. */
     CRASHES,
-    /** Proposers and acceptors that crash and restart all the time, and links that fail, so that leaders change often. */
+    /**
+     * Proposers and acceptors that crash and restart all the time, and links that fail, so that leaders change often.
+     */
     DUELS,
     /** Several proposers that take the lead from each other all the time. */
     ELECTIONS,
@@ -19,19 +23,33 @@ public enum Mix {
      * instance keeps values of several ballots, each at few acceptors.
      */
     LEFTOVERS,
-    /** Nodes that are added, removed and replaced all the time, while leaders change; in a quarter of the seeds these are replicas. */
+    /**
+     * Nodes that are added, removed and replaced all the time, while leaders change; in a quarter of the seeds these
+     * are replicas.
+     */
     MEMBERS,
-    /** All operations in every run: changes of members, rejoins, recoveries, restores, an upgrade, exclusions and reads. */
+    /**
+     * All operations in every run: changes of members, rejoins, recoveries, restores, an upgrade, exclusions and reads.
+     */
     OPERATIONS,
-    /** All acceptors lose their stores, again and again, and another log continues from what learners have; all else as in the broad mix. */
+    /**
+     * All acceptors lose their stores, again and again, and another log continues from what learners have; all else as
+     * in the broad mix.
+     */
     RECOVERIES,
     /** Acceptors that often forget what they knew and are told to rejoin, while leaders change often. */
     REJOINS,
     /** Small windows, soon expiring sessions, resent and forwarded values. */
     SESSIONS,
-    /** Learners whose stores fill up, fail or are of another log, and that give each other wrong batches, while acceptors trim often. */
+    /**
+     * Learners whose stores fill up, fail or are of another log, and that give each other wrong batches, while
+     * acceptors trim often.
+     */
     STORES,
-    /** Values with streams, appends with conditions, and consumers, in clusters that are drawn as those of several other mixes. */
+    /**
+     * Values with streams, appends with conditions, and consumers, in clusters that are drawn as those of several other
+     * mixes.
+     */
     STREAMS,
     /** Queues and tables so small that they are often full. */
     TIGHT,

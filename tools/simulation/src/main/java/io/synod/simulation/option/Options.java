@@ -7,7 +7,8 @@ import io.synod.simulation.random.SeededRandom;
  *
  * @param seed what they were drawn from
  * @param mix which part of the space of options they were drawn from
- * @param faultyNanos how long faults continue, in simulated time; then everything heals, and the cluster must make progress
+ * @param faultyNanos how long faults continue, in simulated time; then everything heals, and the cluster must make
+ *     progress
  * @param cluster the cluster and its configuration
  * @param network the network
  * @param disk the disks

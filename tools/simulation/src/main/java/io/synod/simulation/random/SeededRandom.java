@@ -66,7 +66,9 @@ public final class SeededRandom implements RandomGenerator {
         return Math.clamp((long) StrictMath.exp(exponent), min, max);
     }
 
-    /** Returns a number that is distributed exponentially, nearly, with the given mean; at most about seven times it. */
+    /**
+     * Returns a number that is distributed exponentially, nearly, with the given mean; at most about seven times it.
+     */
     public long exponential(long mean) {
         return mean <= 0 ? 0 : (long) (mean * EXPONENTIAL[(int) (nextLong() >>> -EXPONENTIAL_BITS)]);
     }

@@ -21,8 +21,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine in the cluster: it drives one node in rounds, as the event loop does in production, by virtual time. A crash ends
- * the node with all that it has in memory; the next start makes a new one.
+ * A machine in the cluster: it drives one node in rounds, as the event loop does in production, by virtual time. A
+ * crash ends the node with all that it has in memory; the next start makes a new one.
  */
 public final class Host implements Storage, DatagramSink, OutputSink {
 

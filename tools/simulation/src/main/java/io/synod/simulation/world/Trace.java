@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in a run, as a hash over everything that was noted, and as lines for a reader. Two runs of one seed have the
- * same hash, or the simulation is not deterministic. Not thread-safe.
+ * What happened in a run, as a hash over everything that was noted, and as lines for a reader. Two runs of one seed
+ * have the same hash, or the simulation is not deterministic. Not thread-safe.
  */
 public final class Trace {
 

@@ -5,8 +5,8 @@ import io.synod.simulation.random.SeededRandom;
 import java.util.List;
 
 /**
- * Decides when a host's group commits become durable, and what a crash leaves of the commit in progress: a prefix of its
- * writes, since recovery cuts a torn tail.
+ * Decides when a host's group commits become durable, and what a crash leaves of the commit in progress: a prefix of
+ * its writes, since recovery cuts a torn tail.
  */
 public final class VirtualDisk {
 

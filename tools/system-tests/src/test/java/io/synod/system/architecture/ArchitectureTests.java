@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** {@code protocol <- role <- link <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first two. */
+/**
+ * {@code protocol <- role <- link <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first
+ * two.
+ */
 class ArchitectureTests {
 
     private static final JavaClasses COMMON =
@@ -56,7 +59,8 @@ class ArchitectureTests {
         noClasses().should().dependOnClassesThat()
                 .resideOutsideOfPackages("java..", "io.synod..", "javax..", "org.jspecify..", "")
                 .because(
-                        "applications, the simulation and the command line use it without Spring, Micrometer or a logger")
+                        "applications, the simulation and the command line use it without Spring, Micrometer"
+                                + " or a logger")
                 .check(COMMON);
     }
 

@@ -66,7 +66,10 @@ class ModulesTests {
                 .check(new ClassFileImporter().importPath(ROOT.resolve(module).resolve("target/classes")));
     }
 
-    /** Returns what a module needs, also through other modules: a module by its folder, a library by group and artifact id. */
+    /**
+     * Returns what a module needs, also through other modules: a module by its folder, a library by group and artifact
+     * id.
+     */
     private static Set<String> dependencies(String module) {
         Set<String> found = new TreeSet<>();
         List<String> groups = select(module, SHIPPED + "/*:groupId");
@@ -90,7 +93,10 @@ class ModulesTests {
         return folders;
     }
 
-    /** Returns the texts at a path in the POM of a folder. The JDK's XPath lacks the wildcard for namespaces, which is spelled out here. */
+    /**
+     * Returns the texts at a path in the POM of a folder. The JDK's XPath lacks the wildcard for namespaces, which is
+     * spelled out here.
+     */
     private static List<String> select(String folder, String path) {
         InputSource pom = new InputSource(ROOT.resolve(folder).resolve("pom.xml").toUri().toString());
         try {

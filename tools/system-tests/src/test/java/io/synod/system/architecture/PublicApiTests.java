@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What applications compile against is what {@code public-api.txt} lists: a line that goes or changes breaks one of them. With
- * {@code -Dsynod.api.rewrite=true} the list is written again.
+ * What applications compile against is what {@code public-api.txt} lists: a line that goes or changes breaks one of
+ * them. With {@code -Dsynod.api.rewrite=true} the list is written again.
  */
 class PublicApiTests {
 
@@ -63,7 +63,9 @@ class PublicApiTests {
                 .check(new ClassFileImporter().importPackages("io.synod.lock", "io.synod.spring", "io.synod.testing"));
     }
 
-    /** The pattern of {@link PackagesTests} sees only the packages below {@code io.synod}, so it would miss this cycle. */
+    /**
+     * The pattern of {@link PackagesTests} sees only the packages below {@code io.synod}, so it would miss this cycle.
+     */
     @Test
     void theMachineryDoesNotUseTheApi() {
         noClasses().should().dependOnClassesThat().resideInAnyPackage(PACKAGES.toArray(String[]::new))

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Some records of the protocol write out {@code equals}, so the compiler would not add a new component to that method. */
+/**
+ * Some records of the protocol write out {@code equals}, so the compiler would not add a new component to that method.
+ */
 class RecordsTests {
 
     @Test

@@ -48,7 +48,8 @@ final class RoleRules {
                 DescribedPredicate.not(resideInAnyPackage(allowed))
                         .and(describe("are no primitives", (JavaClass c) -> !c.getPackageName().isEmpty())))
                 .as("A role sees only the protocol, the seam and the JDK: no Spring, Micrometer or logger;"
-                        + " what is to be logged, counted or sent elsewhere it records as an Output, a counter of its own or a message");
+                        + " what is to be logged, counted or sent elsewhere it records as an Output, a counter of its"
+                        + " own or a message");
         return CompositeArchRule.of(own).and(deterministic(rolePackage));
     }
 
@@ -74,7 +75,8 @@ final class RoleRules {
                 "java.util.WeakHashMap", "java.util.Hashtable")).as(
                         "No unordered collection: use an array, ArrayDeque, EnumMap, LinkedHashMap or TreeMap"));
         all = all.and(noCalls(chosen, call -> UNORDERED.contains(name(call)))
-                .as("No unordered collection: List.of, EnumSet, LinkedHashSet, LinkedHashMap or TreeMap keep an order"));
+                .as("No unordered collection: List.of, EnumSet, LinkedHashSet, LinkedHashMap or TreeMap"
+                        + " keep an order"));
         return all.and(singleThreaded(chosen));
     }
 
@@ -103,7 +105,8 @@ final class RoleRules {
                 describe("are " + String.join(", ", banned), c -> banned.contains(c.getName())));
     }
 
-    private static ArchRule noCalls(DescribedPredicate<JavaClass> chosen, java.util.function.Predicate<JavaAccess<?>> banned) {
+    private static ArchRule noCalls(DescribedPredicate<JavaClass> chosen,
+            java.util.function.Predicate<JavaAccess<?>> banned) {
         return noClasses().that(chosen).should()
                 .accessTargetWhere(describe("is banned", banned)).allowEmptyShould(true);
     }

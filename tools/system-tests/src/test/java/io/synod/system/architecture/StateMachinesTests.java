@@ -72,7 +72,8 @@ class StateMachinesTests {
     @Test
     void whatDecidesAroundTheRolesIsMarked() {
         assertThat(PRODUCT.stream().filter(type -> type.isAnnotatedWith(Deterministic.class))
-                .map(JavaClass::getSimpleName)).contains("SubmissionMachine", "CopyMachine", "ObjectMachine", "Acquisition",
+                .map(JavaClass::getSimpleName)).contains("SubmissionMachine", "CopyMachine", "ObjectMachine",
+                        "Acquisition",
                         "Tenure", "ConsumerMachine", "CatchUp", "CheckpointExchange", "ObjectKeeping", "RetainedLog");
     }
 

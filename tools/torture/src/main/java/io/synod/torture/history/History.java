@@ -8,15 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what clients submitted and were told against what learners delivered. Every submitted value must differ from all others.
+ * Checks what clients submitted and were told against what learners delivered. Every submitted value must differ from
+ * all others.
  *
  * <p>What can be judged at once is judged when it is told, the rest by {@link #violations}:
  *
  * <ul>
  *   <li>all learners deliver the same values at the same places, in rising order, with no gap among the indices of an
  *       instance (S7);
- *   <li>nothing is delivered twice, or that nobody submitted, and of a stream the later is not delivered before the earlier
- *       (S8);
+ *   <li>nothing is delivered twice, or that nobody submitted, and of a stream the later is not delivered before the
+ *       earlier (S8);
  *   <li>what was acknowledged is delivered, at the place that the client was told (S9);
  *   <li>what was refused is not delivered;
  *   <li>what was submitted after something was acknowledged is delivered behind it.
@@ -287,14 +288,17 @@ public final class History {
         return log.size();
     }
 
-    /** Returns the violations that showed while values were recorded. This takes little work, unlike {@link #violations}. */
+    /**
+     * Returns the violations that showed while values were recorded. This takes little work, unlike
+     * {@link #violations}.
+     */
     public synchronized List<String> violationsSoFar() {
         return List.copyOf(violations);
     }
 
     /**
-     * Returns what does not agree, as far as was told; empty if all does. An acknowledged value counts as lost once something behind
-     * its place is delivered, or, with {@code whole}, if it is not delivered.
+     * Returns what does not agree, as far as was told; empty if all does. An acknowledged value counts as lost once
+     * something behind its place is delivered, or, with {@code whole}, if it is not delivered.
      *
      * @param whole whether all that learners deliver has been told
      */

@@ -36,8 +36,8 @@ final class DeliveryTrace {
     }
 
     /**
-     * Returns how long after the beginning of the longest pause throughput was back, in nanoseconds: from then on half a second has at least 0.8
-     * of the throughput of the last three seconds. {@link Long#MAX_VALUE} if it never was.
+     * Returns how long after the beginning of the longest pause throughput was back, in nanoseconds: from then on half
+     * a second has at least 0.8 of the throughput of the last three seconds. {@link Long#MAX_VALUE} if it never was.
      */
     long backNanos() {
         int last = size - 1;

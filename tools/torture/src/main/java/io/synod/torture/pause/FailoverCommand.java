@@ -28,7 +28,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code synod failover} measures under load for how long nothing is decided when the leader is killed. The help does not list it. */
+/**
+ * {@code synod failover} measures under load for how long nothing is decided when the leader is killed. The help does
+ * not list it.
+ */
 @Command(
         name = "failover",
         hidden = true,

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code synod reconfigure} measures what a change of acceptors costs under load, and what a failover costs. The help does not list it.
+ * {@code synod reconfigure} measures what a change of acceptors costs under load, and what a failover costs. The help
+ * does not list it.
  */
 @Command(
         name = "reconfigure",

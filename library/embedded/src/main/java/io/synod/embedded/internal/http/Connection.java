@@ -12,8 +12,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection, with its deadlines. A socket has no timeout for writes, and one for reads would let a caller send a
- * header byte by byte for hours, so another thread closes a connection that is overdue.
+ * One TCP connection, with its deadlines. A socket has no timeout for writes, and one for reads would let a caller send
+ * a header byte by byte for hours, so another thread closes a connection that is overdue.
  */
 final class Connection {
 
@@ -98,7 +98,10 @@ final class Connection {
         dueIn(LINGER_NANOS_MAX);
     }
 
-    /** Reads what the caller still sends after the answer. To close with unread bytes would reset the connection, and lose the answer. */
+    /**
+     * Reads what the caller still sends after the answer. To close with unread bytes would reset the connection, and
+     * lose the answer.
+     */
     void end() throws IOException {
         out.flush();
         expectEnd();

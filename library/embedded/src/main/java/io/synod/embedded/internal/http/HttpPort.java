@@ -32,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP port of a member, 1,000 above its UDP port and at the same address. Each connection has a virtual thread and carries
- * one request ({@code docs/decisions/0028-http-of-an-embedded-member.md}). Thread-safe.
+ * The HTTP port of a member, 1,000 above its UDP port and at the same address. Each connection has a virtual thread and
+ * carries one request ({@code docs/decisions/0028-http-of-an-embedded-member.md}). Thread-safe.
  */
 public final class HttpPort implements AutoCloseable {
 

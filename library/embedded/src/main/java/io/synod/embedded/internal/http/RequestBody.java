@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The body of a request, of a given length or in chunks (RFC 9112, 6 and 7.1). One that ends early fails, and never seems whole. */
+/**
+ * The body of a request, of a given length or in chunks (RFC 9112, 6 and 7.1). One that ends early fails, and never
+ * seems whole.
+ */
 final class RequestBody extends InputStream {
 
     private static final int LINE_BYTES_MAX = 1_024;

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The server's end of {@code /ws/values} (RFC 6455), without extensions. It sends frames of any kind, and takes only control
- * frames, since a subscriber has nothing to say. The connection's thread reads, and the subscriber's thread writes.
+ * The server's end of {@code /ws/values} (RFC 6455), without extensions. It sends frames of any kind, and takes only
+ * control frames, since a subscriber has nothing to say. The connection's thread reads, and the subscriber's thread
+ * writes.
  */
 final class ServerWebSocket implements SubscriberSocket {
 
@@ -43,7 +44,9 @@ final class ServerWebSocket implements SubscriberSocket {
     private static final int MASK_BYTES = 4;
 
     private final Connection connection;
-    /** Is no {@code DataOutputStream}, which on Java 21 would pin the thread's carrier while the client does not read. */
+    /**
+     * Is no {@code DataOutputStream}, which on Java 21 would pin the thread's carrier while the client does not read.
+     */
     private final OutputStream out;
     private final ReentrantLock writing = new ReentrantLock();
     private volatile @Nullable Subscriber subscriber;
