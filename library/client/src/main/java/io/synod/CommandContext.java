@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /**
  * Lets the code of a replicated object read the time and the active version, set timers and emit events. Except for
- * {@link #isReplay}, each method gives the same answer at every copy during the same command.
+ * {@link #isReplay} and {@link #untimedUntil}, each method gives the same answer at every copy during the same command.
  *
  * <p>The methods work only while the library is running the object's code, such as a command, and only on the thread
  * that runs that code. Anywhere else they throw {@link IllegalStateException}.
@@ -54,9 +54,27 @@ public final class CommandContext {
     }
 
     /**
-     * Returns whether the command was already in the log when this copy started. This is the only method of this class
-     * whose answer differs between copies, so neither the state nor a result may depend on the answer. Use it to avoid
-     * repeating side effects, such as logging, when a restarted copy replays the log.
+     * Returns the last time that the object has seen, or {@link Instant#EPOCH} if it has seen none. That is
+     * {@link #now} if the current command has a time, and may otherwise be long ago.
+     */
+    public static Instant lastTime() {
+        return Instant.ofEpochMilli(scope().lastMillis());
+    }
+
+    /**
+     * Returns a time by which every command that may have had no timestamp had been decided. To measure how long ago
+     * such a command ran at least, count from this time if it is later than the command's {@link #lastTime}. The answer
+     * is far in the future until a timestamp has followed such a command. It differs between copies, so only a query
+     * may depend on it.
+     */
+    public static Instant untimedUntil() {
+        return Instant.ofEpochMilli(scope().untimedUntilMillis());
+    }
+
+    /**
+     * Returns whether the command was already in the log when this copy started. The answer differs between copies, so
+     * neither the state nor a result may depend on the answer. Use it to avoid repeating side effects,
+     * such as logging, when a restarted copy replays the log.
      */
     public static boolean isReplay() {
         return scope().isReplay();

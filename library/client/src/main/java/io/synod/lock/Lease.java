@@ -1,7 +1,6 @@
 package io.synod.lock;
 
 import io.synod.SynodException;
-import io.synod.internal.lease.Tenure;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

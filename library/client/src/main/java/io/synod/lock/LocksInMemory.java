@@ -1,12 +1,10 @@
 package io.synod.lock;
 
 import io.synod.CommandContext;
-import io.synod.internal.replicate.CommandScope;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +35,12 @@ final class LocksInMemory implements LockTable {
 
         /** Returns the last time that the table has seen, in milliseconds since 1970; 0 if it has seen none. */
         default long logMillis() {
-            return Objects.requireNonNull(CommandScope.current()).lastMillis();
+            return CommandContext.lastTime().toEpochMilli();
         }
 
         /** Returns a time by which every command that may have had no timestamp had been decided. */
         default long untimedUntilMillis() {
-            return Objects.requireNonNull(CommandScope.current()).untimedUntilMillis();
+            return CommandContext.untimedUntil().toEpochMilli();
         }
 
         /** Returns the time of this process's monotonic clock. */

@@ -1,4 +1,4 @@
-package io.synod.internal.lease;
+package io.synod.lock;
 
 import io.synod.role.Deterministic;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * order in which this class has returned them. All times are of one monotonic clock.
  */
 @Deterministic
-public final class Tenure {
+final class Tenure {
 
     /**
      * The holder treats a lease as shorter by this fraction of its length. The margin allows for clocks that run at
@@ -23,7 +23,7 @@ public final class Tenure {
      * @param term how often the lease's length had changed. A renewal extends the lease only if the length has not
      *     changed again before the answer
      */
-    public record Renewal(long leaseMillis, long sentNanos, long term) {}
+    record Renewal(long leaseMillis, long sentNanos, long term) {}
 
     private long term;
     private long leaseMillis;
@@ -32,7 +32,7 @@ public final class Tenure {
     private boolean isOver;
 
     /** @param sentNanos when the request for the lock was sent */
-    public Tenure(long sentNanos, long leaseMillis) {
+    Tenure(long sentNanos, long leaseMillis) {
         extend(sentNanos, leaseMillis);
     }
 
@@ -51,12 +51,12 @@ public final class Tenure {
     }
 
     /** Returns whether the lease was ended, or the lock is known to be lost. */
-    public boolean isOver() {
+    boolean isOver() {
         return isOver;
     }
 
     /** Returns how much longer the lock is certainly held without another renewal; 0 if it may be lost. */
-    public long remainingNanos(long nowNanos) {
+    long remainingNanos(long nowNanos) {
         return isOver ? 0 : Math.max(0, endNanos - nowNanos);
     }
 
@@ -66,7 +66,8 @@ public final class Tenure {
     }
 
     /** Returns the automatic renewal that is due; null if none is. Without an answer, another follows a sixth later. */
-    public @Nullable Renewal renewIfDue(long nowNanos) {
+    @Nullable
+    Renewal renewIfDue(long nowNanos) {
         if (!isRenewalDue(nowNanos)) {
             return null;
         }
@@ -78,7 +79,7 @@ public final class Tenure {
      * Returns a renewal for a length from now on. A renewal that shortens the lease takes effect here at once, because
      * other processes may act on it even if this process never gets the answer.
      */
-    public Renewal renew(long millis, long nowNanos) {
+    Renewal renew(long millis, long nowNanos) {
         if (millis != leaseMillis) {
             leaseMillis = millis;
             term++;
@@ -90,7 +91,7 @@ public final class Tenure {
     }
 
     /** Takes the answer to a renewal, which says whether the lock was still held. */
-    public void onRenewed(Renewal renewal, boolean wasHeld) {
+    void onRenewed(Renewal renewal, boolean wasHeld) {
         if (!wasHeld) {
             isOver = true;
         } else if (renewal.term == term && endOf(renewal.sentNanos, leaseMillis) - endNanos > 0) {
@@ -99,7 +100,7 @@ public final class Tenure {
     }
 
     /** Ends the lease, and returns whether the lock must be released. */
-    public boolean end() {
+    boolean end() {
         boolean wasOpen = !isOver;
         isOver = true;
         return wasOpen;

@@ -1,10 +1,10 @@
-package io.synod.internal.lease;
+package io.synod.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.internal.lease.Acquisition.Step;
-import io.synod.internal.lease.Silences.Holding;
-import io.synod.internal.lease.Tenure.Renewal;
+import io.synod.lock.Acquisition.Step;
+import io.synod.lock.Silences.Holding;
+import io.synod.lock.Tenure.Renewal;
 import org.junit.jupiter.api.Test;
 
 class AcquisitionTests {

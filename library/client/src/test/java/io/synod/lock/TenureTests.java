@@ -1,8 +1,8 @@
-package io.synod.internal.lease;
+package io.synod.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.internal.lease.Tenure.Renewal;
+import io.synod.lock.Tenure.Renewal;
 import org.junit.jupiter.api.Test;
 
 class TenureTests {
