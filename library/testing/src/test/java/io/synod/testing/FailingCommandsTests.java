@@ -243,7 +243,8 @@ class FailingCommandsTests {
     @Test
     void anAnswerThatIsHeldBackHasADeadline() {
         SlowDesk other = new SlowDesk();
-        other.returns.release(2);
+        // The other copy stays in the command, so it cannot settle the doubt before the cluster is gone.
+        other.returns.release();
         Replicated<Desk> second = cluster.connect().replicate("desk", Desk.class, other);
         second.read().look();
         SlowDesk desk = new SlowDesk();
@@ -253,6 +254,7 @@ class FailingCommandsTests {
 
         cluster.kill(0);
         desk.returns.release();
+        other.returns.release();
 
         assertThat(signed).failsWithin(Duration.ofSeconds(10)).withThrowableThat()
                 .withCauseInstanceOf(UnknownOutcomeException.class);
