@@ -3,7 +3,7 @@ package io.synod.learner;
 import io.synod.protocol.Bytes;
 
 /**
- * The batch that was decided in an instance. While {@link Learner#showDecided} is on, the learner inside a client
+ * The batch that was decided in an instance. While {@link ClientLearner#showDecided} is on, the learner inside a client
  * outputs this event for every instance, in order. {@link LogState} turns decided batches into delivered values.
  *
  * @param instance the instance

@@ -7,13 +7,17 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.mock.env.MockEnvironment;
 
 class EndpointSettingsTests {
 
     private static EndpointSettings with(String property, String value) {
-        return new EndpointSettings(new MockEnvironment().withProperty("management.endpoints.web.exposure.include", "*")
-                .withProperty("management." + property, value));
+        MockEnvironment environment = new MockEnvironment().withProperty("management." + property, value)
+                .withProperty("management.endpoints.web.exposure.include", "*");
+        // SpringApplication does the same, so that "read-only" names a constant.
+        environment.setConversionService(new ApplicationConversionService());
+        return new EndpointSettings(environment);
     }
 
     private static boolean permits(EndpointSettings settings, String method, String path) {
