@@ -4,7 +4,6 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
-import io.synod.protocol.entry.Envelopes;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;

@@ -161,7 +161,13 @@ public class Proposer implements Role {
         probes.forget();
         useMemberships(newMemberships);
         if (members == null || newMemberships.number() <= 1) {
-            enter(newMemberships.newest());
+            Membership told = newMemberships.newest();
+            // Until it is told the members of its log, a node goes by its configuration or by its former log.
+            if (state != State.FOLLOWER && !(told.layout().acceptorIds().equals(present.layout().acceptorIds())
+                    && told.quorums().equals(present.quorums()))) {
+                follow("the log has other acceptors or quorums than it assumed", nowNanos, out);
+            }
+            enter(told);
         }
     }
 

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
+import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptorBeacon;
@@ -15,6 +17,7 @@ import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
+import io.synod.role.Effects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -231,6 +234,20 @@ class LeadershipTests {
         rig.sent.clear();
         rig.pass(200 * MILLI);
         assertThat(rig.prepares(0)).first().isEqualTo(new Prepare(rig.ballot(), 1, other));
+    }
+
+    /** After a change of logs, a node keeps the former log's members until it is told those of the new log. */
+    @Test
+    void aCandidateThatIsToldOtherAcceptorsCampaignsAmongThem() {
+        ProposerRig rig = new ProposerRig(three());
+        rig.campaign();
+        ProposerSettings five = ProposerSettings.of(0, new ClusterLayout(5, 2, 1, false), Quorums.majority(5));
+
+        rig.proposer.onMemberships(ProposerRig.configured(ProposerRig.LOG, five), rig.now, new Effects());
+        assertThat(rig.state()).isEqualTo(Proposer.State.FOLLOWER);
+
+        rig.campaign();
+        assertThat(rig.sent).extracting(Effects.Outgoing::to).contains(five.layout().acceptor(4));
     }
 
     /** It may have come back with the store of another log, and most messages do not name theirs. */
