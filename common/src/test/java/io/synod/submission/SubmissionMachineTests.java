@@ -81,6 +81,11 @@ class SubmissionMachineTests {
                 throw new IOException("no answer");
             }
         }
+
+        @Override
+        public String toString() {
+            return "learner 0";
+        }
     }
 
     private final FakeLearner learner = new FakeLearner();
