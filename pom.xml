@@ -50,6 +50,7 @@
     <module>cli</module>
     <module>client-service</module>
     <module>replica-service</module>
+    <module>tools/model</module>
     <module>tools/simulation</module>
     <module>tools/torture</module>
     <module>deploy/distribution</module>
@@ -174,6 +175,11 @@
       <dependency>
         <groupId>io.synod</groupId>
         <artifactId>synod-replica-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.synod</groupId>
+        <artifactId>synod-model</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

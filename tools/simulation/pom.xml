@@ -26,7 +26,11 @@
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-common</artifactId>
+      <artifactId>synod-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-model</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

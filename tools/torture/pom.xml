@@ -19,5 +19,29 @@
       <groupId>io.synod</groupId>
       <artifactId>synod-cli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-model</artifactId>
+    </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <!-- The distribution and the command line take the torture's libraries from this manifest. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive combine.self="merge">
+            <manifest>
+              <addClasspath>true</addClasspath>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

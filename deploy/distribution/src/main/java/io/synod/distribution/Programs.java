@@ -58,8 +58,7 @@ public final class Programs {
             }
             programs.addProgram("cli", version);
             programs.addProgram("simulation", version);
-            // The command line loads the torture, which needs no other libraries than the command line has.
-            Files.copy(onClassPath("synod-torture-" + version + ".jar"), folder.resolve("lib/synod-torture.jar"));
+            programs.addProgram("torture", version);
             Files.copy(root.resolve("cli/src/main/resources/io/synod/cli/cluster/service.options"),
                     folder.resolve("lib/service.options"));
             Files.writeString(Files.createDirectory(folder.resolve("completion")).resolve("synod.bash"),

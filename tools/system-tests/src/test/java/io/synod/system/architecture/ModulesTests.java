@@ -54,6 +54,11 @@ class ModulesTests {
     }
 
     @Test
+    void theModelOfThePromisesHasNoCodeOfTheProduct() {
+        assertThat(dependencies("tools/model")).noneMatch(FOLDERS::containsValue);
+    }
+
+    @Test
     void springAndToolsAreSeenWhereTheyAre() {
         assertThat(dependencies("replica-service")).contains(SPRING + ".boot:spring-boot-starter-actuator");
         assertThat(dependencies("deploy/distribution")).contains("tools/torture", "tools/simulation");

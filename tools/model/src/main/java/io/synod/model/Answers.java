@@ -1,0 +1,73 @@
+package io.synod.model;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** What writers and readers of values asked and were told. An entry is kept once, however many readers return it. */
+final class Answers {
+
+    final List<Submitted> writes = new ArrayList<>();
+    final List<Read> reads = new ArrayList<>();
+    /** What readers returned, by the id of the log that they read. */
+    final Map<String, NavigableMap<Place, Entry>> returned = new LinkedHashMap<>();
+    /** These violations showed while the answers were recorded. */
+    final Violations broken = new Violations();
+    private final Map<String, Submitted.Member> values = new LinkedHashMap<>();
+
+    void add(WriteCall call) {
+        Submitted.Member first = values.get(call.write.name());
+        Submitted submitted = first == null ? register(call.write) : first.submitted();
+        Write earlier = submitted.write;
+        if (!call.write.equals(new Write(earlier.values(), earlier.conditions(), earlier.key(), call.write.turn()))) {
+            throw new IllegalArgumentException("two different writes have the value '" + call.write.name() + "'");
+        }
+        submitted.calls.add(call);
+    }
+
+    private Submitted register(Write write) {
+        Submitted submitted = new Submitted(write);
+        for (int index = 0; index < write.values().size(); index++) {
+            String id = write.values().get(index).id();
+            if (values.putIfAbsent(id, new Submitted.Member(submitted, index)) != null) {
+                throw new IllegalArgumentException("two different writes have the value '" + id + "'");
+            }
+        }
+        writes.add(submitted);
+        return submitted;
+    }
+
+    /** Takes note of a value that a reader returned, and says whether the reader was right to return such a value. */
+    boolean returned(Read read, Place place, String id, long now) {
+        Submitted.Member member = values.get(id);
+        if (member == null) {
+            broken.add(Promise.REFUSED, "%s returns '%s' at %s, which nobody has submitted", read, id, place);
+            return false;
+        }
+        if (!read.selection.hasValueOf(member.value().streams())) {
+            broken.add(Promise.COMPLETE_READ, "%s returns '%s' of the streams %s", read, id, member.value().streams());
+            return false;
+        }
+        merge(returned.computeIfAbsent(read.log, _ -> new TreeMap<>()),
+                new Entry(place, member, now, read.reader, true),
+                broken);
+        return true;
+    }
+
+    /** Adds an entry to those of one log, unless another value has its place. */
+    static void merge(NavigableMap<Place, Entry> entries, Entry entry, Violations violations) {
+        Entry there = entries.putIfAbsent(entry.place(), entry);
+        if (there == null) {
+            return;
+        }
+        if (there.member().equals(entry.member())) {
+            entries.put(entry.place(), there.with(entry));
+        } else {
+            violations.add(there.read() && entry.read() ? Promise.ONE_LOG : Promise.ACKNOWLEDGED,
+                    "%s was told %s, and %s was told %s", there.witness(), there, entry.witness(), entry);
+        }
+    }
+}

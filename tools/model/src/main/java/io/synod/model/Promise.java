@@ -1,0 +1,27 @@
+package io.synod.model;
+
+/** What Synod promises to applications. Each promise holds within a log, including the part that the log inherited. */
+public enum Promise {
+    /** All answers name the same value at a place, and a log that has ended takes no further value. */
+    ONE_LOG,
+    /** An acknowledged write is in the log, whole and at the place that its caller was told. */
+    ACKNOWLEDGED,
+    /** The log has only values that somebody submitted and that were not refused. */
+    REFUSED,
+    /** A write is in the log at most once, and an idempotency key stands for one write. */
+    ONCE,
+    /** A write lies behind everything that was known when it began, and behind the earlier writes of its session. */
+    ORDER,
+    /** The conditions of a write hold at its place, and a conflict has a cause. */
+    CONDITION,
+    /** A read returns exactly the selected values of its range, in order. */
+    COMPLETE_READ,
+    /** A linearizable read returns every selected value that was known when the read began. */
+    LINEARIZABLE_READ,
+    /** Each call of a replicated object takes effect once, at a moment between the call and its answer. */
+    LINEARIZABLE_OBJECT,
+    /** A lock has one holder at a time, and each holder has a higher fencing number than all earlier holders. */
+    LOCK,
+    /** A consumer has one result for each of its values. */
+    CONSUMER
+}

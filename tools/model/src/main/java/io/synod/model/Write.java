@@ -1,0 +1,86 @@
+package io.synod.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a caller asks the log to take, wholly or not at all. Values that are merely sent together are separate writes.
+ *
+ * @param values at least one; they get consecutive indexes
+ * @param conditions all must hold where the values are written
+ * @param key the idempotency key; null for none
+ * @param turn the write's place in a session that promises an order; null for none
+ */
+public record Write(List<Value> values, List<Condition> conditions, @Nullable String key, @Nullable Turn turn) {
+
+    /**
+     * A value of a write.
+     *
+     * @param id a short name that stands for the value's bytes, and for no other value of the history
+     * @param streams the streams that the value belongs to
+     * @param result what the value is the result of; null unless a consumer wrote the value together with its move
+     */
+    public record Value(String id, List<String> streams, @Nullable Result result) {
+
+        public Value {
+            streams = List.copyOf(streams);
+        }
+
+        /** Returns a value that is no consumer's result. */
+        public static Value of(String id, String... streams) {
+            return new Value(id, List.of(streams), null);
+        }
+
+        /** Returns this value as what a consumer made of the value with the id {@code input}. */
+        public Value resultOf(Consumer consumer, String input) {
+            return new Value(id, streams, new Result(consumer, input));
+        }
+    }
+
+    /** A consumer that writes one result for each value of a selection. */
+    public record Consumer(String name, Selection inputs) {}
+
+    /** Names the value from which a consumer made a result. */
+    public record Result(Consumer consumer, String input) {}
+
+    /** Demands that a stream has no value at or after a place. */
+    public record Condition(String stream, Place unchangedSince) {}
+
+    /** The writes of one session are in the log in the order of their numbers. */
+    public record Turn(String session, long number) {}
+
+    public Write {
+        values = List.copyOf(values);
+        conditions = List.copyOf(conditions);
+        if (values.isEmpty()) {
+            throw new IllegalArgumentException("a write has at least one value");
+        }
+    }
+
+    /** Returns a write without a condition, a key or a turn. */
+    public static Write of(Value... values) {
+        return new Write(List.of(values), List.of(), null, null);
+    }
+
+    /** Returns this write with one more condition. */
+    public Write ifUnchanged(String stream, Place since) {
+        List<Condition> more = new ArrayList<>(conditions);
+        more.add(new Condition(stream, since));
+        return new Write(values, more, key, turn);
+    }
+
+    /** Returns this write under an idempotency key. */
+    public Write withKey(String idempotencyKey) {
+        return new Write(values, conditions, idempotencyKey, turn);
+    }
+
+    /** Returns this write as the one with the given number in a session. */
+    public Write inTurn(String session, long number) {
+        return new Write(values, conditions, key, new Turn(session, number));
+    }
+
+    String name() {
+        return values.getFirst().id();
+    }
+}

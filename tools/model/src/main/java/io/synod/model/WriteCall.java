@@ -1,0 +1,88 @@
+package io.synod.model;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to have a write taken. Its outcome is unknown until an answer is recorded. Record the answer after it has
+ * arrived, and at most once: a second answer throws {@link IllegalStateException}. Thread-safe.
+ */
+public final class WriteCall {
+
+    enum Answer {
+        NONE,
+        ACKNOWLEDGED,
+        REFUSED,
+        CONFLICT
+    }
+
+    final String caller;
+    final Write write;
+    final long began;
+    Answer answer = Answer.NONE;
+    long answered = Clock.NEVER;
+    @Nullable
+    String log;
+    Place place = Place.FIRST;
+    boolean mayRepeat;
+    private final Clock clock;
+
+    WriteCall(Clock clock, String caller, Write write) {
+        this.clock = clock;
+        this.caller = caller;
+        this.write = write;
+        this.began = clock.tick();
+    }
+
+    /**
+     * The caller was told that the write is in the log.
+     *
+     * @param logId the log that the answer names; null if it names none
+     * @param first the place of the write's first value
+     */
+    public void acknowledged(@Nullable String logId, Place first) {
+        synchronized (clock) {
+            answer(Answer.ACKNOWLEDGED);
+            log = logId;
+            place = first;
+        }
+    }
+
+    /** The caller was told that this attempt wrote nothing, and never will. */
+    public void refused() {
+        answer(Answer.REFUSED);
+    }
+
+    /** The caller was told that this attempt wrote nothing, because one of its streams has changed. */
+    public void conflicted() {
+        answer(Answer.CONFLICT);
+    }
+
+    /**
+     * The configured limits allow that the log has forgotten the write's key. This attempt may then be written although
+     * an earlier one under the key was.
+     */
+    public void keyMayBeForgotten() {
+        synchronized (clock) {
+            mayRepeat = true;
+        }
+    }
+
+    boolean mayHaveWritten() {
+        return answer == Answer.NONE || answer == Answer.ACKNOWLEDGED;
+    }
+
+    private void answer(Answer given) {
+        synchronized (clock) {
+            if (answer != Answer.NONE) {
+                throw new IllegalStateException(this + " has two answers: " + answer + " and " + given);
+            }
+            answer = given;
+            answered = clock.tick();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "'" + write.name() + "' of " + caller;
+    }
+}
