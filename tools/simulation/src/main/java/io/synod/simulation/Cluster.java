@@ -7,9 +7,11 @@ import io.synod.learner.Learner;
 import io.synod.learner.LearnerOutput;
 import io.synod.learner.LearnerRecovery;
 import io.synod.learner.ReadPoint;
+import io.synod.model.History;
 import io.synod.proposer.MembersView;
 import io.synod.proposer.Proposer;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.LogId;
 import io.synod.protocol.Mixing;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -31,6 +33,7 @@ import io.synod.simulation.check.SubmittedAppends.Verdict;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
+import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
@@ -87,6 +90,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     private final TrafficCheck traffic;
     private final LivenessCheck liveness;
     private final BoundsCheck bounds;
+    private final History history = new History();
+    private final LogsOfHistory logsOfHistory = new LogsOfHistory(history);
+    private final List<ClusterListener> listeners = new ArrayList<>(List.of(logsOfHistory));
+    /** The last log of which the listeners were told that it began. */
+    private LogId begun = LogId.UNKNOWN;
     /** The host that never returns. */
     private @Nullable Host gone;
 
@@ -185,6 +193,35 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         }
     }
 
+    /** Adds a listener. Call this before {@link #start}. */
+    void listen(ClusterListener listener) {
+        listeners.add(listener);
+    }
+
+    /** What the applications of this run asked and were told. The cluster records the logs in it. */
+    History history() {
+        return history;
+    }
+
+    /** Whether the history can be judged now: acceptors have formed the present log. */
+    boolean canJudge() {
+        return logsOfHistory.isPresentLogKnown();
+    }
+
+    ClusterChecker checker() {
+        return checker;
+    }
+
+    LearnerStores learnerStores() {
+        return learnerStores;
+    }
+
+    /** What the present log takes over from former logs; null for nothing. */
+    @Nullable
+    Continuation continuation() {
+        return roleFactory.continuation();
+    }
+
     /** Starts everything, in any order, and lets faults begin. */
     void start() {
         for (Host host : hosts) {
@@ -202,6 +239,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         if (keys != null) {
             keys.start();
         }
+        listeners.forEach(ClusterListener::start);
         events.after(SECOND, this::secondPassed);
     }
 
@@ -242,6 +280,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             watched.add(new WatchedRole(role, name, roleFactory.trims(), checker));
         }
         trace.record(host + " starts life " + start);
+        listeners.forEach(listener -> listener.hostStarting(host, roles.client(), roles.learner()));
         host.start(roleFactory.node(nodeSettings, watched, host, own.fork("node")));
     }
 
@@ -369,6 +408,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         learnerStores.continueAfter(last);
         checker.continueAfter(last);
         roleFactory.continueWith(former, checker.log().levelReached());
+        listeners.forEach(listener -> listener.logEnded(former));
         members.startAnew();
         mistakes.correctAll();
         Host wrong = mistakes.errs() ? mistakes.pick(host -> host.type() != NodeType.CLIENT) : null;
@@ -416,6 +456,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         recoveries.rest();
         network.heal();
         learnerStores.heal();
+        listeners.forEach(ClusterListener::heal);
         for (Host host : hosts) {
             if (host.isUp() && host.hasCommitFailed()) {
                 crash(host, true, 0);
@@ -442,6 +483,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     void restUsers() {
         users.forEach(User::rest);
         readers.rest();
+        listeners.forEach(ClusterListener::restUsers);
     }
 
     /** Submits values through each client. */
@@ -578,6 +620,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         if (host.type().hosts(RoleType.ACCEPTOR)) {
             acceptorStores.durable(host.id(), writes);
         }
+        if (checker.isFormed() && !checker.logId().equals(begun)) {
+            begun = checker.logId();
+            listeners.forEach(listener -> listener.logBegan(begun, continuation()));
+        }
     }
 
     @Override
@@ -594,6 +640,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         } else if (isLearner(host)) {
             readers.down(host.id());
         }
+        listeners.forEach(listener -> listener.hostDown(host));
     }
 
     @Override
@@ -616,6 +663,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
                 learnerStores.output(host, learner, fromLearner);
             }
         }
+        listeners.forEach(listener -> listener.output(host, output));
     }
 
     private static boolean isLearner(Host host) {
@@ -632,5 +680,6 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             throw RunFailure.crash(host.toString(), failure);
         }
         bounds.roundEnded(host);
+        listeners.forEach(listener -> listener.roundEnded(host));
     }
 }
