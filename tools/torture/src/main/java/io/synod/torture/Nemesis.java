@@ -21,6 +21,9 @@ interface Nemesis {
     /** Returns whether a new log is being begun, so that the history cannot be judged. */
     boolean isRecovering();
 
+    /** Returns the id of the log that the history was told last. */
+    String log();
+
     /** Returns how many logs the cluster has had. */
     int logs();
 }

@@ -29,6 +29,12 @@ public interface Entrances {
     List<Entrance> readers();
 
     /**
+     * Returns the Unix socket at which the application inside each embedded member listens; empty for other shapes. A
+     * socket is named after its member, and stays the same when the member restarts.
+     */
+    List<Path> applications();
+
+    /**
      * Returns whether a learner may rightly lack a part of the log (rule S12), because it has begun on an empty
      * directory or from a backup. Once true for a name, the answer stays true.
      */
