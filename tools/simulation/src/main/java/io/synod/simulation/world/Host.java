@@ -71,6 +71,8 @@ public final class Host implements Storage, DatagramSink, OutputSink {
     private final long usualSlownessNanos;
     private long slownessNanos;
     private long pausedUntilNanos;
+    /** While the host hangs: how many datagrams its socket holds. Otherwise 0. */
+    private int hungDatagramsMax;
     private long soonNanos = Long.MAX_VALUE;
     private long timerNanos = Long.MAX_VALUE;
     private long dueNanos = Long.MAX_VALUE;
@@ -194,12 +196,35 @@ public final class Host implements Storage, DatagramSink, OutputSink {
         soonNanos = Long.MAX_VALUE;
         timerNanos = Long.MAX_VALUE;
         pausedUntilNanos = 0;
+        hungDatagramsMax = 0;
         observer.down(this);
     }
 
     /** Lets nothing happen on this host until a time; what arrives waits. */
     public void pause(long untilNanos) {
         pausedUntilNanos = Math.max(pausedUntilNanos, untilNanos);
+    }
+
+    /**
+     * Lets nothing happen on this host, which is up, until {@link #resume} or a crash. Tasks and datagrams wait.
+     *
+     * @param datagramsMax how many datagrams its socket holds, 1 or more; later ones are lost
+     */
+    public void hang(int datagramsMax) {
+        hungDatagramsMax = datagramsMax;
+    }
+
+    /** Whether the host is up and accepts calls, but answers none. */
+    public boolean isHung() {
+        return hungDatagramsMax > 0;
+    }
+
+    /** Ends a hang. */
+    public void resume() {
+        if (isHung()) {
+            hungDatagramsMax = 0;
+            wakeSoon();
+        }
     }
 
     /** Sets how long after there is a reason for a round it begins, on average. */
@@ -236,7 +261,8 @@ public final class Host implements Storage, DatagramSink, OutputSink {
         if (node == null || packet.source().host() == index && packet.isGenuine()) {
             return;
         }
-        if (inboxBytes + packet.bytes().length > RECEIVE_BUFFER_BYTES_MAX) {
+        if (inboxBytes + packet.bytes().length > RECEIVE_BUFFER_BYTES_MAX
+                || (isHung() && inbox.size() >= hungDatagramsMax)) {
             counts.overflowed++;
             return;
         }
@@ -313,7 +339,7 @@ public final class Host implements Storage, DatagramSink, OutputSink {
 
     /** There is a reason for a round: it begins now, or as soon as this host can. */
     private void wakeSoon() {
-        if (inRound) {
+        if (inRound || isHung()) {
             return;
         }
         long at = Math.max(events.nowNanos() + random.exponential(slownessNanos), pausedUntilNanos);
@@ -359,7 +385,7 @@ public final class Host implements Storage, DatagramSink, OutputSink {
     }
 
     private void wake() {
-        if (events.nowNanos() < pausedUntilNanos) {
+        if (isHung() || events.nowNanos() < pausedUntilNanos) {
             wakeSoon();
         } else {
             round();
