@@ -324,7 +324,7 @@ final class CopyEntries implements ObjectMachine.Observer {
             case Notice.Proposal(Schema schema) -> proposal(caller, schema);
             case Notice.Objection(long proposer) -> {
                 if (proposer == parts.caller()) {
-                    rollout.onObjection(parts.nowNanos());
+                    rollout.onObjection(instance, parts.nowNanos());
                 }
             }
             case Notice.Check check -> check(check, isOwn);
@@ -413,9 +413,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     }
 
     private void proposal(long caller, Schema schema) {
-        if (caller == parts.caller()) {
-            rollout.onProposed(parts.nowNanos());
-        } else if (!isReplay() && !machine.canRun(schema)) {
+        if (caller != parts.caller() && !isReplay() && !machine.canRun(schema)) {
             parts.submit(new Notice.Objection(caller));
         }
     }

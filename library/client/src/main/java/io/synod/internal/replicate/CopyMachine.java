@@ -179,10 +179,15 @@ public final class CopyMachine {
         watch.onPresentUnknown();
     }
 
-    /** Takes the outcome of {@link CopyEffect.Submit}. */
-    public void onSubmitted(Notice notice, boolean isDecided) {
-        watch.onSubmitted(notice);
-        if (!isDecided && notice instanceof Notice.Report report) {
+    /**
+     * Takes the outcome of {@link CopyEffect.Submit}.
+     *
+     * @param notice the very object that the effect has
+     * @param instance where the notice was decided; 0 if it was refused, or its outcome is unknown
+     */
+    public void onSubmitted(Notice notice, long instance) {
+        watch.onSubmitted(notice, instance);
+        if (instance == 0 && notice instanceof Notice.Report report) {
             parts.agreement().reported(report.instance(), parts.nowNanos());
         }
     }

@@ -183,8 +183,8 @@ final class CopyRunner {
             case CopyEffect.Event unused -> {}
             case CopyEffect.Wake unused -> wake();
             case CopyEffect.Submit(Notice notice) -> {
-                var unused = notices.submit(notice)
-                        .whenComplete((place, lost) -> tell(copy -> copy.onSubmitted(notice, lost == null)));
+                var unused = notices.submit(notice).whenComplete(
+                        (place, lost) -> tell(copy -> copy.onSubmitted(notice, lost == null ? place.instance() : 0)));
             }
             case CopyEffect.Fail(long number, Failure why) -> fail(number, why);
             case CopyEffect.FailThrough(long instance, Failure why) -> calls.forEach((number, call) -> {

@@ -30,6 +30,7 @@ final class CopyWatch {
 
     private boolean isReady;
     private @Nullable Failure unfit;
+    private @Nullable Notice proposal;
     private boolean asksPresent;
     private boolean isDefining;
     private boolean isTicking;
@@ -69,8 +70,12 @@ final class CopyWatch {
         asksPresent = false;
     }
 
-    /** Says that a notice of this copy has an outcome. */
-    void onSubmitted(Notice notice) {
+    /** Says at which instance a notice of this copy was decided; 0 if it is not known to be decided. */
+    @SuppressWarnings("ReferenceEquality") // all proposals of a copy are equal, and only the newest one counts
+    void onSubmitted(Notice notice, long instance) {
+        if (notice == proposal) {
+            rollout.onProposed(instance, parts.nowNanos());
+        }
         isDefining &= !(notice instanceof Notice.Define);
         isTicking &= !(notice instanceof Notice.Tick);
     }
@@ -112,8 +117,12 @@ final class CopyWatch {
             }
             return;
         }
-        switch (rollout.next(machine.isAhead(), now)) {
-            case PROPOSE -> parts.submit(new Notice.Proposal(machine.copy().schema()));
+        switch (rollout.next(machine.isAhead(), entries.applied(), now)) {
+            case PROPOSE -> {
+                Notice newest = new Notice.Proposal(machine.copy().schema());
+                proposal = newest;
+                parts.submit(newest);
+            }
             case ACTIVATE -> parts.emit(new CopyEffect.TryActivation());
             case NONE -> {}
         }

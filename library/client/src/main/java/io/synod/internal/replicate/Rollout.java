@@ -43,6 +43,12 @@ final class Rollout {
     private long retryNanos = RETRY_NANOS_MIN;
     private boolean wasRefused;
 
+    /** The newest proposal was decided at this instance. It is 0 until that is known, and once the copy has read it. */
+    private long proposedAt;
+
+    /** The newest objection to any proposal of this copy stands at this instance. */
+    private long objectedAt;
+
     Rollout(boolean isAutomatic, long nowNanos, Consumer<CopyEffect> out) {
         this.out = out;
         this.isAutomatic = isAutomatic;
@@ -59,8 +65,14 @@ final class Rollout {
         return isAutomatic && !wasRefused;
     }
 
-    /** @param isAhead whether the code is still ahead of the active version */
-    Step next(boolean isAhead, long nowNanos) {
+    /**
+     * @param isAhead whether the code is still ahead of the active version
+     * @param applied the last instance that the copy has read
+     */
+    Step next(boolean isAhead, long applied, long nowNanos) {
+        if (proposedAt != 0 && applied >= proposedAt) {
+            onProposalRead(nowNanos);
+        }
         boolean isDue = nowNanos - dueNanos >= 0;
         if (!isAhead) {
             requests.forEach(number -> out.accept(new CopyEffect.Answer(number, new CallResult(null, null))));
@@ -76,8 +88,7 @@ final class Rollout {
             enter(State.TRYING, nowNanos + LOST_NANOS);
             return Step.ACTIVATE;
         } else if (state != State.IDLE && isDue) {
-            refuse(new Failure.OutcomeUnknown("the cluster has not answered; the version may still be activated"),
-                    nowNanos);
+            giveUp(nowNanos);
         }
         return Step.NONE;
     }
@@ -85,15 +96,41 @@ final class Rollout {
     private void enter(State next, long untilNanos) {
         state = next;
         dueNanos = untilNanos;
+        proposedAt = 0;
     }
 
-    /** Says that this copy has read one of its own proposals in the log. */
-    void onProposed(long nowNanos) {
+    /**
+     * Takes the outcome of the newest proposal. All proposals of a copy have the same bytes, so only the instance tells
+     * that proposal from those of an attempt that has timed out.
+     *
+     * @param instance 0 if the proposal is not known to be decided
+     */
+    void onProposed(long instance, long nowNanos) {
+        if (state != State.PROPOSED && state != State.CATCHING_UP) {
+            return;
+        }
+        proposedAt = instance;
+        if (instance == 0) {
+            giveUp(nowNanos);
+        }
+    }
+
+    private void onProposalRead(long nowNanos) {
+        // The copy may have read an objection before the proposal's outcome came.
+        boolean isObjected = objectedAt > proposedAt;
         if (state == State.PROPOSED) {
             enter(State.AWAITING_OBJECTIONS, nowNanos + OBJECTIONS_NANOS);
-        } else if (state == State.CATCHING_UP) {
-            state = State.CAUGHT_UP;
+        } else {
+            enter(State.CAUGHT_UP, dueNanos);
         }
+        if (isObjected) {
+            onObjection(objectedAt, nowNanos);
+        }
+    }
+
+    private void giveUp(long nowNanos) {
+        refuse(new Failure.OutcomeUnknown("the cluster has not answered; the version may still be activated"),
+                nowNanos);
     }
 
     /**
@@ -107,8 +144,9 @@ final class Rollout {
         return true;
     }
 
-    /** Says that a copy objects to this copy's proposal. */
-    void onObjection(long nowNanos) {
+    /** Says that a copy objects, at an instance, to this copy's proposal. */
+    void onObjection(long instance, long nowNanos) {
+        objectedAt = instance;
         if (state == State.AWAITING_OBJECTIONS || state == State.CATCHING_UP || state == State.CAUGHT_UP
                 || state == State.TRYING) {
             refuse(new Failure.NotActive(

@@ -125,6 +125,27 @@ class CopyMachineTests {
     }
 
     @Test
+    void theProposalOfAnAttemptThatTimedOutDoesNotHideAnObjection() {
+        copies.delaysNotices = true;
+        OneThreadCopies.Copy<Counter> second = copies.start(Counter.class, new Second());
+        copies.passSeconds(32);
+        assertThat(second.effects(CopyEffect.Submit.class)).extracting(CopyEffect.Submit::notice)
+                .filteredOn(Notice.Proposal.class::isInstance).hasSize(2);
+
+        // The objection to the first proposal stands behind the second proposal.
+        copies.decideThrough(Notice.Proposal.class);
+        copies.passSeconds(3);
+        copies.decideThrough(Notice.Proposal.class);
+        copies.passSeconds(1);
+        copies.decideThrough(Notice.Activation.class);
+        copies.delaysNotices = false;
+        copies.passSeconds(5);
+
+        assertThat(one.machine.status().whyStopped()).isNull();
+        assertThat(second.machine.object().activeNumber()).isOne();
+    }
+
+    @Test
     void aCopyThatThrowsAloneGivesNoAnswerAndLoadsTheStateOfTheOthers() {
         var _ = startOther(new First());
         state.isBroken = true;

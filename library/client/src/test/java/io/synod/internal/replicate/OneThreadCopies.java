@@ -5,6 +5,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,13 @@ final class OneThreadCopies {
 
     /** Notices are lost while this is true. */
     boolean losesNotices;
+
+    /** Notices wait in {@link #backlog} while this is true. */
+    boolean delaysNotices;
+
+    private record Delayed(Notice notice, Runnable decide) {}
+
+    private final ArrayDeque<Delayed> backlog = new ArrayDeque<>();
 
     /** A copy, with all effects that it has had. */
     final class Copy<T> {
@@ -97,14 +105,22 @@ final class OneThreadCopies {
             return machine.onRead(false);
         }
 
+        private void decide(Notice notice) {
+            append(layout.write(caller, notice));
+            machine.onSubmitted(notice, log.size());
+        }
+
         private void carryOut(CopyEffect effect) {
             effects.add(effect);
             switch (effect) {
                 case CopyEffect.Submit(Notice notice) -> {
-                    if (!losesNotices) {
-                        append(layout.write(caller, notice));
+                    if (losesNotices) {
+                        machine.onSubmitted(notice, 0);
+                    } else if (delaysNotices) {
+                        backlog.add(new Delayed(notice, () -> decide(notice)));
+                    } else {
+                        decide(notice);
                     }
-                    machine.onSubmitted(notice, !losesNotices);
                 }
                 case CopyEffect.AskPresent _ -> machine.onPresent(log.size());
                 case CopyEffect.AskNewestSnapshot _ -> machine.onNewestSnapshot(newest());
@@ -143,6 +159,13 @@ final class OneThreadCopies {
         Copy<T> copy = add(type, state);
         passSeconds(1);
         return copy;
+    }
+
+    /** Decides the delayed notices in their order, up to the first one of a kind. */
+    void decideThrough(Class<? extends Notice> kind) {
+        for (Delayed next = backlog.poll(); next != null; next = kind.isInstance(next.notice) ? null : backlog.poll()) {
+            next.decide.run();
+        }
     }
 
     void passSeconds(int seconds) {

@@ -17,35 +17,52 @@ class RolloutTests {
     @BeforeEach
     void waitForObjections() {
         rollout.request(4);
-        assertThat(rollout.next(true, 0)).isEqualTo(Rollout.Step.PROPOSE);
-        rollout.onProposed(0);
-        assertThat(rollout.next(true, LATE)).isEqualTo(Rollout.Step.PROPOSE);
+        assertThat(rollout.next(true, 0, 0)).isEqualTo(Rollout.Step.PROPOSE);
+        rollout.onProposed(1, 0);
+        assertThat(rollout.next(true, 1, 0)).isEqualTo(Rollout.Step.NONE);
+        assertThat(rollout.next(true, 1, LATE)).isEqualTo(Rollout.Step.PROPOSE);
     }
 
     @Test
     void aVersionIsActivatedOnlyAfterTheBacklog() {
-        assertThat(rollout.next(true, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
-
-        rollout.onProposed(LATE);
-
-        assertThat(rollout.next(true, 2 * LATE)).isEqualTo(Rollout.Step.ACTIVATE);
+        assertThat(rollout.next(true, 8, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
+        rollout.onProposed(9, 2 * LATE);
+        assertThat(rollout.next(true, 8, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
+        assertThat(rollout.next(true, 9, 2 * LATE)).isEqualTo(Rollout.Step.ACTIVATE);
         assertThat(rollout.onTried(2 * LATE)).isTrue();
         assertThat(effects).isEmpty();
 
-        assertThat(rollout.next(false, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
+        assertThat(rollout.next(false, 10, 2 * LATE)).isEqualTo(Rollout.Step.NONE);
         assertThat(effects).containsExactly(new CopyEffect.Answer(4, new CallResult(null, null)));
     }
 
     @Test
     void anObjectionDuringTheTrialStillCounts() {
-        rollout.onProposed(LATE);
-        assertThat(rollout.next(true, LATE)).isEqualTo(Rollout.Step.ACTIVATE);
+        rollout.onProposed(2, LATE);
+        assertThat(rollout.next(true, 2, LATE)).isEqualTo(Rollout.Step.ACTIVATE);
 
-        rollout.onObjection(LATE);
+        rollout.onObjection(3, LATE);
 
         assertThat(rollout.onTried(LATE)).isFalse();
         assertThat(effects).singleElement().isInstanceOfSatisfying(CopyEffect.Fail.class,
                 fail -> assertThat(fail.why()).hasMessageContaining("an older version"));
+    }
+
+    @Test
+    void anObjectionCountsThatIsReadBeforeTheOutcomeOfItsProposal() {
+        rollout.onOtherActivation(LATE);
+        assertThat(rollout.next(true, 2, LATE)).isEqualTo(Rollout.Step.PROPOSE);
+        rollout.onObjection(4, LATE);
+        assertThat(effects).isEmpty();
+        rollout.onProposed(3, LATE);
+        assertThat(rollout.next(true, 4, LATE)).isEqualTo(Rollout.Step.NONE);
+        assertThat(effects).singleElement().asString().contains("an older version");
+    }
+
+    @Test
+    void aProposalThatIsNotKnownToBeDecidedEndsTheAttempt() {
+        rollout.onProposed(0, LATE);
+        assertThat(effects).singleElement().asString().contains("the cluster has not answered");
     }
 
     @Test

@@ -65,7 +65,7 @@ class UntimedEntryTests {
     private boolean ticksAfter(Duration time) {
         nanos += time.toNanos();
         machine.tick();
-        machine.onSubmitted(new Notice.Tick(), true);
+        machine.onSubmitted(new Notice.Tick(), 0);
         return machine.takeEffects().contains(new CopyEffect.Submit(new Notice.Tick()));
     }
 
