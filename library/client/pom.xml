@@ -48,7 +48,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <excludePackageNames>io.synod.internal:io.synod.internal.*</excludePackageNames>
+          <excludePackageNames>io.synod.internal:io.synod.internal.*:io.synod.lock.internal</excludePackageNames>
         </configuration>
       </plugin>
     </plugins>

@@ -1,6 +1,7 @@
 package io.synod.lock;
 
 import io.synod.SynodException;
+import io.synod.lock.internal.Tenure;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

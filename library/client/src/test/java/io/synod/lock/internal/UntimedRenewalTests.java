@@ -1,4 +1,4 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

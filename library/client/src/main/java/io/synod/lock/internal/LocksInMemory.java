@@ -1,4 +1,4 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import io.synod.CommandContext;
 import java.util.ArrayDeque;
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * This process's copy of the {@link LockTable}. All copies have the same state, except for the transient fields. Those
  * fields hold this process's listener and clocks, and the times at which this process saw grants and renewals.
  */
-final class LocksInMemory implements LockTable {
+public final class LocksInMemory implements LockTable {
 
     /**
      * A listener that is called when a lock passes to a waiting request. The listener runs on the thread that runs
      * commands, so it must not block.
      */
     @FunctionalInterface
-    interface Listener {
+    public interface Listener {
         void granted(Holder holder);
     }
 
@@ -31,7 +31,7 @@ final class LocksInMemory implements LockTable {
     }
 
     /** Supplies the times, and says whether a command is being replayed. Tests have their own implementation. */
-    interface Clocks {
+    public interface Clocks {
 
         /** Returns the last time that the table has seen, in milliseconds since 1970; 0 if it has seen none. */
         default long logMillis() {
@@ -75,7 +75,7 @@ final class LocksInMemory implements LockTable {
 
     private long fences;
 
-    LocksInMemory(Listener listener, Clocks clocks) {
+    public LocksInMemory(Listener listener, Clocks clocks) {
         this.clocks = clocks;
         this.listener = listener;
     }

@@ -1,8 +1,8 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.lock.LockTable.Holder;
+import io.synod.lock.internal.LockTable.Holder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

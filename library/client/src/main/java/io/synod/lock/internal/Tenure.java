@@ -1,4 +1,4 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import io.synod.role.Deterministic;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * order in which this class has returned them. All times are of one monotonic clock.
  */
 @Deterministic
-final class Tenure {
+public final class Tenure {
 
     /**
      * The holder treats a lease as shorter by this fraction of its length. The margin allows for clocks that run at
@@ -23,7 +23,7 @@ final class Tenure {
      * @param term how often the lease's length had changed. A renewal extends the lease only if the length has not
      *     changed again before the answer
      */
-    record Renewal(long leaseMillis, long sentNanos, long term) {}
+    public record Renewal(long leaseMillis, long sentNanos, long term) {}
 
     private long term;
     private long leaseMillis;
@@ -51,12 +51,12 @@ final class Tenure {
     }
 
     /** Returns whether the lease was ended, or the lock is known to be lost. */
-    boolean isOver() {
+    public boolean isOver() {
         return isOver;
     }
 
     /** Returns how much longer the lock is certainly held without another renewal; 0 if it may be lost. */
-    long remainingNanos(long nowNanos) {
+    public long remainingNanos(long nowNanos) {
         return isOver ? 0 : Math.max(0, endNanos - nowNanos);
     }
 
@@ -66,8 +66,7 @@ final class Tenure {
     }
 
     /** Returns the automatic renewal that is due; null if none is. Without an answer, another follows a sixth later. */
-    @Nullable
-    Renewal renewIfDue(long nowNanos) {
+    public @Nullable Renewal renewIfDue(long nowNanos) {
         if (!isRenewalDue(nowNanos)) {
             return null;
         }
@@ -79,7 +78,7 @@ final class Tenure {
      * Returns a renewal for a length from now on. A renewal that shortens the lease takes effect here at once, because
      * other processes may act on it even if this process never gets the answer.
      */
-    Renewal renew(long millis, long nowNanos) {
+    public Renewal renew(long millis, long nowNanos) {
         if (millis != leaseMillis) {
             leaseMillis = millis;
             term++;
@@ -91,7 +90,7 @@ final class Tenure {
     }
 
     /** Takes the answer to a renewal, which says whether the lock was still held. */
-    void onRenewed(Renewal renewal, boolean wasHeld) {
+    public void onRenewed(Renewal renewal, boolean wasHeld) {
         if (!wasHeld) {
             isOver = true;
         } else if (renewal.term == term && endOf(renewal.sentNanos, leaseMillis) - endNanos > 0) {
@@ -100,7 +99,7 @@ final class Tenure {
     }
 
     /** Ends the lease, and returns whether the lock must be released. */
-    boolean end() {
+    public boolean end() {
         boolean wasOpen = !isOver;
         isOver = true;
         return wasOpen;

@@ -1,4 +1,4 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import io.synod.Command;
 import io.synod.Query;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * to decide who holds a lock. Instead, a waiting process measures the time since the holder's last renewal. When the
  * lease has run out, that process calls {@link #expire} with the count of renewals that it last saw.
  */
-interface LockTable {
+public interface LockTable {
 
     /**
      * The holder of a lock.

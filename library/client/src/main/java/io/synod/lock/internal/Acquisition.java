@@ -1,4 +1,4 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import io.synod.role.Deterministic;
 import java.util.Objects;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * monotonic clock.
  */
 @Deterministic
-final class Acquisition {
+public final class Acquisition {
 
     private static final long LOOK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long LOOK_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
@@ -21,7 +21,7 @@ final class Acquisition {
     private static final int CONFIRMATIONS_MAX = 3;
 
     /** What the caller does next. */
-    sealed interface Step {
+    public sealed interface Step {
 
         /** Runs the command {@code acquire}, for {@link #onFence}. */
         record Acquire(long number, boolean waits) implements Step {}
@@ -72,7 +72,7 @@ final class Acquisition {
      * @param waitNanos how long the call waits for the lock; from 0 to half of the greatest number
      * @param numbers gives each request of the process a number of its own
      */
-    Acquisition(String key, long leaseMillis, long waitNanos, Silences silences, LongSupplier numbers,
+    public Acquisition(String key, long leaseMillis, long waitNanos, Silences silences, LongSupplier numbers,
             long nowNanos) {
         this.key = key;
         this.leaseMillis = leaseMillis;
@@ -83,12 +83,12 @@ final class Acquisition {
     }
 
     /** Returns the number of the present request. */
-    long number() {
+    public long number() {
         return number;
     }
 
     /** Returns the first step of a request. */
-    Step request(long nowNanos) {
+    public Step request(long nowNanos) {
         number = numbers.getAsLong();
         sentNanos = nowNanos;
         isFirstAnswer = true;
@@ -101,7 +101,7 @@ final class Acquisition {
     }
 
     /** Takes the fencing number that a command has returned; 0 if the request does not have the lock. */
-    Step onFence(long granted, long nowNanos) {
+    public Step onFence(long granted, long nowNanos) {
         boolean looks = isFirstAnswer;
         isFirstAnswer = false;
         if (granted != 0) {
@@ -111,7 +111,7 @@ final class Acquisition {
     }
 
     /** Takes the holder; null if the lock is free. A holder that was silent for its whole lease loses the lock. */
-    Step onHolder(Silences.@Nullable Holding holder, long nowNanos) {
+    public Step onHolder(Silences.@Nullable Holding holder, long nowNanos) {
         if (holder == null) {
             silences.forget(key);
             return afterLook(0, nowNanos);
@@ -121,7 +121,7 @@ final class Acquisition {
     }
 
     /** Says that {@link Step.Expire} has run, whether or not it took the lock from the holder. */
-    Step onExpired(long nowNanos) {
+    public Step onExpired(long nowNanos) {
         return afterLook(0, nowNanos);
     }
 
@@ -135,7 +135,7 @@ final class Acquisition {
     }
 
     /** Takes the fencing number that the copy has granted the request; 0 if it has granted none. */
-    Step onAwaited(long granted, long nowNanos) {
+    public Step onAwaited(long granted, long nowNanos) {
         return granted == 0 ? new Step.AskQueued(number) : grant(granted, nowNanos);
     }
 
@@ -143,7 +143,7 @@ final class Acquisition {
      * Takes whether the request is in the queue. If the request has left the queue and no grant was reported, the copy
      * may have skipped the grant by loading a snapshot. The command {@code leave} then returns the fencing number.
      */
-    Step onQueued(boolean isQueued) {
+    public Step onQueued(boolean isQueued) {
         return isQueued ? new Step.Look() : new Step.Leave(number);
     }
 
@@ -170,7 +170,7 @@ final class Acquisition {
     }
 
     /** Takes the answer to {@link Step.Renew}, which says whether the lock was still held. */
-    Step onRenewed(Tenure.Renewal renewal, boolean wasHeld, long nowNanos) {
+    public Step onRenewed(Tenure.Renewal renewal, boolean wasHeld, long nowNanos) {
         Tenure begun = Objects.requireNonNull(tenure);
         begun.onRenewed(renewal, wasHeld);
         if (!wasHeld) {

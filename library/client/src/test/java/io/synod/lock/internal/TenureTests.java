@@ -1,8 +1,8 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.lock.Tenure.Renewal;
+import io.synod.lock.internal.Tenure.Renewal;
 import org.junit.jupiter.api.Test;
 
 class TenureTests {

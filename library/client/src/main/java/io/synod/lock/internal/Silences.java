@@ -1,4 +1,4 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import io.synod.role.Deterministic;
 import java.util.LinkedHashMap;
@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Measures how long the holders of locks have been silent. All {@link Acquisition}s of a process share one. */
 @Deterministic
-final class Silences {
+public final class Silences {
 
     /**
      * The holder of a lock, as this process's copy of the table has it.
@@ -15,7 +15,7 @@ final class Silences {
      * @param renewals how often the holder has renewed the lock
      * @param silentMillis a lower bound for the time since the holder's grant or last renewal
      */
-    record Holding(long fence, long renewals, long leaseMillis, long silentMillis) {}
+    public record Holding(long fence, long renewals, long leaseMillis, long silentMillis) {}
 
     /** A holder's fencing number and count of renewals, and the time at which this process first saw the two. */
     private record Seen(long fence, long renewals, long sinceNanos) {}

@@ -1,10 +1,10 @@
-package io.synod.lock;
+package io.synod.lock.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.lock.Acquisition.Step;
-import io.synod.lock.Silences.Holding;
-import io.synod.lock.Tenure.Renewal;
+import io.synod.lock.internal.Acquisition.Step;
+import io.synod.lock.internal.Silences.Holding;
+import io.synod.lock.internal.Tenure.Renewal;
 import org.junit.jupiter.api.Test;
 
 class AcquisitionTests {
