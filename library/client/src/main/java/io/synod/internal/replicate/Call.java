@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A command that was called in this process, and its future result. */
-final class Call extends CompletableFuture<CallResult> {
+public final class Call extends CompletableFuture<CallResult> {
 
     private final AtomicBoolean taken = new AtomicBoolean();
     private Runnable ended = () -> {};

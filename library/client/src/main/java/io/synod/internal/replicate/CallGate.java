@@ -6,13 +6,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps calls back, in their order, while a copy has not loaded its state and checked itself against the active
  * version. Thread-safe.
  */
-final class CallGate {
+public final class CallGate {
 
     private static final long WAITING_BYTES_MAX = 16L << 20;
 
@@ -20,10 +21,15 @@ final class CallGate {
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private final ByteBudget budget = new ByteBudget(WAITING_BYTES_MAX);
+    private final LongSupplier nanoTime;
     private volatile boolean isOpen;
     private @Nullable Failure ended;
 
-    boolean isOpen() {
+    CallGate(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    public boolean isOpen() {
         return isOpen;
     }
 
@@ -33,13 +39,13 @@ final class CallGate {
      *
      * @param fail is called instead if the call cannot wait any longer
      */
-    void pass(long bytes, Runnable go, Consumer<Failure> fail) throws InterruptedException {
+    public void pass(long bytes, Runnable go, Consumer<Failure> fail) throws InterruptedException {
         budget.take(bytes);
         Failure why;
         synchronized (this) {
             why = ended;
             if (!isOpen && why == null) {
-                waiting.add(new Waiting(System.nanoTime(), bytes, go, fail));
+                waiting.add(new Waiting(nanoTime.getAsLong(), bytes, go, fail));
                 return;
             }
         }
@@ -52,7 +58,7 @@ final class CallGate {
     }
 
     /** Lets the waiting calls go on, and all later ones. One thread opens and closes the gate. */
-    void open() {
+    public void open() {
         for (Waiting next = nextOrOpen(); next != null; next = nextOrOpen()) {
             budget.give(next.bytes);
             next.go.run();
@@ -64,7 +70,7 @@ final class CallGate {
         return waiting.poll();
     }
 
-    synchronized void close() {
+    public synchronized void close() {
         isOpen = false;
     }
 
@@ -88,6 +94,6 @@ final class CallGate {
             ended = why;
             isOpen = false;
         }
-        failBefore(System.nanoTime(), why);
+        failBefore(nanoTime.getAsLong(), why);
     }
 }

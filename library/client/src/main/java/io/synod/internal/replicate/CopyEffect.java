@@ -6,28 +6,31 @@ import io.synod.protocol.LogId;
 /** What a {@link CopyMachine} asks its shell to do. An effect that needs an answer names the method that takes it. */
 public sealed interface CopyEffect {
 
+    /** An effect that {@link CopyCalls#carryOut} takes. */
+    sealed interface ForCalls extends CopyEffect {}
+
     /** Appends a notice to the log. {@link CopyMachine#onSubmitted} takes the outcome. */
     record Submit(Notice notice) implements CopyEffect {}
 
     /** Gives the call with this number its result. */
-    record Answer(long number, CallResult result) implements CopyEffect {}
+    record Answer(long number, CallResult result) implements ForCalls {}
 
     /** Fails the call with this number. */
-    record Fail(long number, Failure why) implements CopyEffect {}
+    record Fail(long number, Failure why) implements ForCalls {}
 
     /** Fails the commands that are known to be decided up to an instance, or all calls for {@link Long#MAX_VALUE}. */
-    record FailThrough(long instance, Failure why) implements CopyEffect {}
+    record FailThrough(long instance, Failure why) implements ForCalls {}
 
     /** Fails the queries that wait for the copy to reach an instance. */
-    record FailQueries(Failure why) implements CopyEffect {}
+    record FailQueries(Failure why) implements ForCalls {}
 
     /**
      * Fails the calls that have waited since before a time for the copy to be {@linkplain CopyMachine#isReady ready}.
      */
-    record FailUnsent(long beforeNanos, Failure why) implements CopyEffect {}
+    record FailUnsent(long beforeNanos, Failure why) implements ForCalls {}
 
     /** Says that the copy has applied a log up to an instance. The instance is 0 when another state is being loaded. */
-    record Applied(LogId log, long instance) implements CopyEffect {}
+    record Applied(LogId log, long instance) implements ForCalls {}
 
     /**
      * Gives an event to the listeners. The event has the position and the time of its command; the time is 0 for none.
@@ -59,7 +62,7 @@ public sealed interface CopyEffect {
     record EndRead() implements CopyEffect {}
 
     /** Says that the copy has stopped for good. Whatever waits for the copy fails, now and later. */
-    record Stopped(Failure why) implements CopyEffect {}
+    record Stopped(Failure why) implements ForCalls {}
 
     /** Writes a line to the application's log. */
     record Log(Severity severity, String text) implements CopyEffect {}

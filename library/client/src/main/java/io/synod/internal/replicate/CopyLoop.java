@@ -26,7 +26,7 @@ final class CopyLoop implements LogFeed.Consumer {
 
     private final CopyRunner runner;
     private final Learners learners;
-    private final LocalLog local;
+    private final @Nullable LocalLog local;
     private final SnapshotStore snapshots;
     private final Thread thread;
 
@@ -36,9 +36,9 @@ final class CopyLoop implements LogFeed.Consumer {
     /**
      * Makes a loop that is not started.
      *
-     * @param local the log that is read once the copy has caught up
+     * @param local the log that is read once the copy has caught up; null to read from learners only
      */
-    CopyLoop(String name, CopyRunner runner, Learners learners, LocalLog local, SnapshotStore snapshots) {
+    CopyLoop(String name, CopyRunner runner, Learners learners, @Nullable LocalLog local, SnapshotStore snapshots) {
         this.runner = runner;
         this.learners = learners;
         this.local = local;

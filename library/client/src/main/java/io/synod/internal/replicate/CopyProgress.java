@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks how far a copy has applied the log, and wakes the queries that wait for it. Thread-safe. */
-final class CopyProgress {
+public final class CopyProgress {
 
     private record Waiting(long instance, CompletableFuture<Long> reached) {}
 
@@ -19,7 +19,7 @@ final class CopyProgress {
     private @Nullable RuntimeException failure;
 
     /** Returns the last instance of which every command was applied; 0 for none. */
-    long applied() {
+    public long applied() {
         return applied;
     }
 
@@ -27,7 +27,7 @@ final class CopyProgress {
      * Returns the log that the copy's state belongs to, as a learner has confirmed it; unknown before anything was
      * applied.
      */
-    LogId log() {
+    public LogId log() {
         return log;
     }
 

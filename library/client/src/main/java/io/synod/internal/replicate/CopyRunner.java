@@ -3,18 +3,20 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
+import io.synod.learner.ReadPoint;
 import io.synod.runtime.Threads;
+import io.synod.submission.ValueOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,17 +31,15 @@ final class CopyRunner {
 
     private final String name;
     private final CopyMachine machine;
-    private final Notices notices;
-    private final LocalLog local;
+    private final Function<Notice, CompletableFuture<ValueOutcome.Decided>> notices;
+    private final Supplier<CompletableFuture<ReadPoint>> points;
     private final SnapshotStore snapshots;
     private final CopyLoop loop;
     private final Listeners listeners;
     private final Thread ticker;
     private final ReentrantLock machineLock = new ReentrantLock();
     private final ReentrantReadWriteLock stateLock = new ReentrantReadWriteLock();
-    private final ConcurrentHashMap<Long, Call> calls = new ConcurrentHashMap<>();
-    private final CopyProgress progress = new CopyProgress();
-    private final CallGate gate = new CallGate();
+    private final CopyCalls calls;
     private final CompletableFuture<Void> present = new CompletableFuture<>();
 
     /** The lock of the state that the holder of the machine's lock has yet to give back. */
@@ -47,14 +47,22 @@ final class CopyRunner {
 
     private volatile @Nullable Thread background;
 
-    /** Makes a runner that is not started. The parameters are those of {@link CopyMachine}. */
-    CopyRunner(String name, long caller, ObjectCopy<?> copy, long deadlineNanos, Notices notices, LocalLog local,
-            Learners learners) {
+    /**
+     * Makes a runner that is not started. The first parameters are those of {@link CopyMachine}.
+     *
+     * @param notices appends a notice to the log
+     * @param points asks acceptors how far the log is
+     * @param local the log that is read once the copy has caught up; null to read from learners only
+     */
+    CopyRunner(String name, long caller, ObjectCopy<?> copy, long deadlineNanos,
+            Function<Notice, CompletableFuture<ValueOutcome.Decided>> notices,
+            Supplier<CompletableFuture<ReadPoint>> points, @Nullable LocalLog local, Learners learners) {
         this.name = name;
         this.machine = new CopyMachine(name, caller, copy, deadlineNanos, System::nanoTime, new SplittableRandom(),
                 this::runOnState);
         this.notices = notices;
-        this.local = local;
+        this.points = points;
+        this.calls = new CopyCalls(machine, System::nanoTime);
         this.snapshots = new SnapshotStore(learners, name);
         this.listeners = new Listeners(name);
         this.loop = new CopyLoop(name, this, learners, local, snapshots);
@@ -71,17 +79,8 @@ final class CopyRunner {
         return machine;
     }
 
-    /** Returns the calls that wait for their results, by their numbers. */
-    ConcurrentHashMap<Long, Call> calls() {
+    CopyCalls calls() {
         return calls;
-    }
-
-    CopyProgress progress() {
-        return progress;
-    }
-
-    CallGate gate() {
-        return gate;
     }
 
     Listeners listeners() {
@@ -173,27 +172,13 @@ final class CopyRunner {
 
     private void carryOut(CopyEffect effect) {
         switch (effect) {
-            case CopyEffect.Answer(long number, CallResult result) -> {
-                Call call = calls.remove(number);
-                if (call != null) {
-                    call.complete(result);
-                }
-            }
-            case CopyEffect.Applied applied -> progress.reach(applied.log(), applied.instance());
+            case CopyEffect.ForCalls forCalls -> calls.carryOut(forCalls);
             case CopyEffect.Event unused -> {}
             case CopyEffect.Wake unused -> wake();
             case CopyEffect.Submit(Notice notice) -> {
-                var unused = notices.submit(notice).whenComplete(
+                var unused = notices.apply(notice).whenComplete(
                         (place, lost) -> tell(copy -> copy.onSubmitted(notice, lost == null ? place.instance() : 0)));
             }
-            case CopyEffect.Fail(long number, Failure why) -> fail(number, why);
-            case CopyEffect.FailThrough(long instance, Failure why) -> calls.forEach((number, call) -> {
-                if (call.isWithin(instance)) {
-                    fail(number, why);
-                }
-            });
-            case CopyEffect.FailQueries(Failure why) -> progress.failWaiting(why);
-            case CopyEffect.FailUnsent(long beforeNanos, Failure why) -> gate.failBefore(beforeNanos, why);
             case CopyEffect.SkipEvents(String why) -> missed(why);
             case CopyEffect.AskPresent unused -> askPresent();
             case CopyEffect.AskNewestSnapshot unused -> inBackground(() -> {
@@ -208,20 +193,8 @@ final class CopyRunner {
             case CopyEffect.TryActivation unused -> Thread.ofPlatform().name("synod-" + name + "-migration").daemon()
                     .start(() -> tell(CopyMachine::tryActivation));
             case CopyEffect.EndRead unused -> {}
-            case CopyEffect.Stopped(Failure why) -> {
-                progress.fail(why);
-                gate.end(why);
-            }
             case CopyEffect.Log(CopyEffect.Severity severity, String text) ->
                     logger.log(System.Logger.Level.valueOf(severity.name()), () -> text);
-        }
-    }
-
-    /** Fails a call, unless it has its result. */
-    void fail(long number, Failure why) {
-        Call call = calls.remove(number);
-        if (call != null) {
-            call.completeExceptionally(why);
         }
     }
 
@@ -232,7 +205,7 @@ final class CopyRunner {
     }
 
     private void askPresent() {
-        var unused = local.readPoints().ask().whenComplete((point, failure) -> {
+        var unused = points.get().whenComplete((point, failure) -> {
             if (failure == null) {
                 tell(copy -> copy.onPresent(point.instance()));
                 present.complete(null);
@@ -284,12 +257,12 @@ final class CopyRunner {
                 copy.tick();
                 if (!copy.isReady()) {
                     // The gate must be closed before an effect has the copy load another state.
-                    gate.close();
+                    calls.gate().close();
                 }
                 return copy.isReady();
             });
             if (isReady) {
-                gate.open();
+                calls.gate().open();
             }
             LockSupport.parkNanos(this, CopyMachine.TICK_NANOS);
         }

@@ -2,9 +2,10 @@ package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
 import io.synod.learner.ReadPoint;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -12,30 +13,37 @@ import java.util.function.Supplier;
  * the copy may have applied instances of the former log that the new log has not taken over. So an instance alone is
  * not enough: the copy must also be of the log that acceptors answer for. Thread-safe.
  */
-final class ReadBarrier {
+public final class ReadBarrier {
+
+    /** Acceptors are asked again after this pause. */
+    public static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The copy may take so long to follow into another log. */
-    static final Duration PATIENCE = Duration.ofSeconds(15);
-
-    private static final long AGAIN_MILLIS = 50;
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final Supplier<CompletableFuture<ReadPoint>> points;
     private final CopyProgress progress;
-    private final long patienceNanos;
+    private final LongSupplier nanoTime;
+    private final Executor later;
 
-    /** @param points asks acceptors how far the log is */
-    ReadBarrier(Supplier<CompletableFuture<ReadPoint>> points, CopyProgress progress, Duration patience) {
+    /**
+     * @param points asks acceptors how far the log is
+     * @param later runs a task after {@link #AGAIN_NANOS}
+     */
+    public ReadBarrier(Supplier<CompletableFuture<ReadPoint>> points, CopyProgress progress, LongSupplier nanoTime,
+            Executor later) {
         this.points = points;
         this.progress = progress;
-        this.patienceNanos = patience.toNanos();
+        this.nanoTime = nanoTime;
+        this.later = later;
     }
 
     /**
      * Returns a future that is completed with the copy's instance when the copy may answer, or fails with a
      * {@link Failure}.
      */
-    CompletableFuture<Long> pass() {
-        return pass(System.nanoTime() + patienceNanos);
+    public CompletableFuture<Long> pass() {
+        return pass(nanoTime.getAsLong() + PATIENCE_NANOS);
     }
 
     private CompletableFuture<Long> pass(long endNanos) {
@@ -47,12 +55,11 @@ final class ReadBarrier {
 
     /** Either the copy or the client's learner has yet to follow into the new log, so acceptors are asked again. */
     private CompletableFuture<Long> passLater(ReadPoint point, long endNanos) {
-        if (System.nanoTime() - endNanos > 0) {
+        if (nanoTime.getAsLong() - endNanos > 0) {
             return CompletableFuture.failedFuture(new Failure("this copy has the state of log " + progress.log()
                     + ", and the cluster has log " + point.logId() + " since a recovery; no learner has confirmed that"
                     + " the new log continues what the copy has applied"));
         }
-        return CompletableFuture.completedFuture(endNanos).thenComposeAsync(this::pass,
-                CompletableFuture.delayedExecutor(AGAIN_MILLIS, TimeUnit.MILLISECONDS));
+        return CompletableFuture.completedFuture(endNanos).thenComposeAsync(this::pass, later);
     }
 }

@@ -8,12 +8,10 @@ import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.protocol.Bytes;
 import io.synod.submission.CallBatcher;
-import io.synod.submission.ValueOutcome;
 import java.lang.reflect.Method;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,7 +47,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private final long caller = new SecureRandom().nextLong();
     private final CopyRunner runner;
     private final CopyMachine machine;
-    private final ConcurrentHashMap<Long, Call> calls;
+    private final CopyCalls calls;
     private final AtomicLong numbers = new AtomicLong();
     private final CallBatcher<Long> turns;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -67,13 +65,13 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         this.copy = copy;
         this.layout = new MachineEntry(name);
         this.appender = appender;
-        this.runner = new CopyRunner(name, caller, copy, appender.deadlineNanos(), new Notices(name, caller, appender),
-                local, learners);
+        this.runner = new CopyRunner(name, caller, copy, appender.deadlineNanos(),
+                new Notices(name, caller, appender)::submit, local.readPoints()::ask, local, learners);
         this.machine = runner.machine();
         this.calls = runner.calls();
-        this.turns = new CallBatcher<>(
-                new ReadBarrier(local.readPoints()::ask, runner.progress(), ReadBarrier.PATIENCE)::pass,
-                this::submitTurn);
+        ReadBarrier barrier = new ReadBarrier(local.readPoints()::ask, calls.progress(), System::nanoTime,
+                CompletableFuture.delayedExecutor(ReadBarrier.AGAIN_NANOS, TimeUnit.NANOSECONDS));
+        this.turns = new CallBatcher<>(barrier::pass, this::submitTurn);
         runner.start();
     }
 
@@ -101,14 +99,14 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private Call submit(Invocation call, Sending sending) {
         requireUsable();
         Call waiting = new Call();
-        if (runner.gate().isOpen()) {
+        if (calls.gate().isOpen()) {
             submit(call, sending, waiting);
             return waiting;
         }
         // The caller may change the arguments meanwhile, and the active version is not known yet.
         byte[] kept = copy.encode(call);
         try {
-            runner.gate().pass(ValueGroup.roomOf(kept.length), () -> submitLate(kept, sending, waiting),
+            calls.gate().pass(ValueGroup.roomOf(kept.length), () -> submitLate(kept, sending, waiting),
                     waiting::completeExceptionally);
         } catch (InterruptedException e) {
             interrupted(waiting);
@@ -149,8 +147,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 appender.takeRoom(entry.length);
                 turns.call(ended -> submitInTurn(number, entry, waiting, ended));
             } else if (sending == Sending.WITH_NEXT) {
-                calls.put(number, waiting);
-                appender.hold(entry, outcome -> decided(number, waiting, outcome));
+                calls.add(number, waiting);
+                appender.hold(entry, outcome -> calls.onOutcome(number, waiting, outcome));
                 lastWithNext = waiting;
                 // The command goes with the next turn at the latest, and counts as one of that turn's calls.
                 turns.callSoon(ended -> {
@@ -158,8 +156,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 });
                 requireOutcome(number, waiting);
             } else {
-                calls.put(number, waiting);
-                appender.submit(Bytes.wrap(entry), null, outcome -> decided(number, waiting, outcome));
+                calls.add(number, waiting);
+                appender.submit(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome));
                 requireOutcome(number, waiting);
             }
         } catch (InterruptedException e) {
@@ -176,8 +174,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             return;
         }
         waiting.whenEnded(ended);
-        calls.put(number, waiting);
-        turn.add(Bytes.wrap(entry), null, outcome -> decided(number, waiting, outcome));
+        calls.add(number, waiting);
+        turn.add(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome));
         requireOutcome(number, waiting);
     }
 
@@ -187,24 +185,11 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         appender.submit(group);
     }
 
-    private void decided(long number, Call waiting, ValueOutcome outcome) {
-        Failure failure = Failure.of(outcome);
-        if (failure != null) {
-            runner.fail(number, failure);
-        } else if (outcome instanceof ValueOutcome.Decided decided) {
-            waiting.decided(decided.instance());
-            Failure missed = machine.whyUnanswered(decided.instance());
-            if (missed != null) {
-                runner.fail(number, missed);
-            }
-        }
-    }
-
     /** Fails a call that came while the copy stopped, because that call would otherwise wait for ever. */
     private void requireOutcome(long number, Call waiting) {
         String stopped = machine.status().whyStopped();
         if (stopped != null && !waiting.isDone()) {
-            runner.fail(number, new Failure.OutcomeUnknown(stopped + "; the command may still run elsewhere"));
+            calls.fail(number, new Failure.OutcomeUnknown(stopped + "; the command may still run elsewhere"));
         }
     }
 
@@ -250,10 +235,10 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     /** Waits until the copy has every command that returned before. */
     private void awaitCurrent() {
         appender.submitAll();
-        if (!runner.gate().isOpen()) {
+        if (!calls.gate().isOpen()) {
             CompletableFuture<Boolean> open = new CompletableFuture<>();
             try {
-                runner.gate().pass(0, () -> open.complete(true), open::completeExceptionally);
+                calls.gate().pass(0, () -> open.complete(true), open::completeExceptionally);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -288,7 +273,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         long number = numbers.getAndIncrement();
         Call waiting = new Call();
         var unused = waiting.take();
-        calls.put(number, waiting);
+        calls.add(number, waiting);
         runner.tell(called -> call.accept(called, number));
         return waiting;
     }
@@ -342,7 +327,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     /** Returns the last instance of the log whose commands have all run at this copy; 0 for none. */
     public long applied() {
-        return runner.progress().applied();
+        return calls.progress().applied();
     }
 
     /** Returns whether {@link #close} has been called. */
@@ -375,7 +360,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             last.handle((result, thrown) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .join();
         }
-        if (runner.gate().isOpen() && !runner.isApplying()) {
+        if (calls.gate().isOpen() && !runner.isApplying()) {
             leaveSnapshot();
             runner.tell(CopyMachine::sayFarewell);
         }

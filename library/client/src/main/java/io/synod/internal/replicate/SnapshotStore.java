@@ -93,14 +93,45 @@ public final class SnapshotStore {
         }
     }
 
+    /** Says how an upload waits. The simulation has no threads, and waits in its own time. */
+    public interface Waiting {
+
+        /** Waits on virtual threads. */
+        Waiting THREADS = new Waiting() {
+            @Override
+            public void sleep(long millis) throws InterruptedException {
+                TimeUnit.MILLISECONDS.sleep(millis);
+            }
+
+            @Override
+            public List<String> sideBySide(List<Callable<String>> tasks) throws InterruptedException {
+                try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                    return threads.invokeAll(tasks).stream().map(task -> task.state() == Future.State.SUCCESS
+                            ? task.resultNow() : String.valueOf(task.exceptionNow().getMessage())).toList();
+                }
+            }
+        };
+
+        void sleep(long millis) throws InterruptedException;
+
+        /** Runs tasks at the same time. Returns the result of each task, or the message of its exception. */
+        List<String> sideBySide(List<Callable<String>> tasks) throws InterruptedException;
+    }
+
     private final Learners learners;
+    private final Waiting waiting;
     private final String name;
     private final String snapshots;
     private final String skips;
     private volatile boolean areDiskless;
 
     public SnapshotStore(Learners learners, String name) {
+        this(learners, name, Waiting.THREADS);
+    }
+
+    public SnapshotStore(Learners learners, String name, Waiting waiting) {
         this.learners = learners;
+        this.waiting = waiting;
         this.name = name;
         this.snapshots = ObjectLayout.checkpointName(ObjectLayout.SNAPSHOTS, name);
         this.skips = ObjectLayout.checkpointName(ObjectLayout.SKIPS, name);
@@ -202,7 +233,7 @@ public final class SnapshotStore {
      *
      * @throws IOException if none takes it
      */
-    void store(LogId log, long instance, byte[] state) throws IOException, InterruptedException {
+    public void store(LogId log, long instance, byte[] state) throws IOException, InterruptedException {
         storeAtAll(snapshots, log, instance, ObjectLayout.checkpointOf(state));
     }
 
@@ -220,25 +251,19 @@ public final class SnapshotStore {
             throws IOException, InterruptedException {
         List<Callable<String>> calls = learners.all().stream()
                 .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, log, instance, bytes)).toList();
-        List<String> refusals = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Future<String> call : threads.invokeAll(calls)) {
-                refusals.add(call.state() == Future.State.SUCCESS ? call.resultNow()
-                        : String.valueOf(call.exceptionNow().getMessage()));
-            }
-        }
+        List<String> refusals = waiting.sideBySide(calls);
         if (!refusals.contains("")) {
             throw new IOException(refusals.getFirst());
         }
     }
 
     /** Returns why a learner has not taken a checkpoint; empty if it has. */
-    private static String storeAt(LearnerCalls learner, String checkpoint, LogId log, long instance, byte[] bytes)
+    private String storeAt(LearnerCalls learner, String checkpoint, LogId log, long instance, byte[] bytes)
             throws InterruptedException {
         String refusal = "";
         // A copy may be ahead of a learner for a moment, and a learner stores one checkpoint at a time.
         for (long pauseMillis : new long[] {0, 20, 100, 400}) {
-            TimeUnit.MILLISECONDS.sleep(pauseMillis);
+            waiting.sleep(pauseMillis);
             try {
                 learner.storeSnapshot(checkpoint, log, instance, bytes);
                 return "";

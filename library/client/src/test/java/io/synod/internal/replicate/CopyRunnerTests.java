@@ -1,0 +1,172 @@
+package io.synod.internal.replicate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.Command;
+import io.synod.MachineRig;
+import io.synod.internal.read.LearnerCalls;
+import io.synod.internal.read.Learners;
+import io.synod.learner.ReadPoint;
+import io.synod.protocol.LogId;
+import io.synod.submission.StreamCalls;
+import io.synod.submission.ValueOutcome;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A copy with its threads, and a learner that sends what the test gives it. */
+@Timeout(30)
+class CopyRunnerTests {
+
+    private static final String NAME = "counter";
+    private static final LogId LOG = new LogId(7);
+    private static final long OWN = 9;
+    private static final long OTHER = 1;
+
+    interface Counter {
+        @Command
+        int add();
+    }
+
+    static final class InMemory implements Counter {
+        private int count;
+
+        @Override
+        public int add() {
+            return ++count;
+        }
+    }
+
+    private static final class Feed implements LearnerCalls.Subscription {
+        private final BlockingQueue<ByteBuffer> frames = new LinkedBlockingQueue<>();
+        private volatile boolean isClosed;
+
+        /** Sends a value as the only one of its instance, or only the mark that the instance is the next. */
+        void send(long instance, byte @Nullable [] value) {
+            ByteBuffer frame = ByteBuffer.allocate(1_000).put((byte) 1).putLong(LOG.value()).putLong(instance)
+                    .putInt(0).putLong(1).putInt(0).putLong(instance).putInt(value == null ? 0 : 1);
+            frames.add((value == null ? frame : frame.putInt(value.length).put(value)).flip());
+        }
+
+        @Override
+        public @Nullable Object take(long nanos) throws InterruptedException {
+            return frames.poll(nanos, TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
+    }
+
+    /** It has no disk, so a copy that differs replays the log at once. */
+    private final class DisklessLearner implements LearnerCalls {
+        @Override
+        public Subscription subscribe(Map<String, String> query) {
+            Feed feed = new Feed();
+            feeds.add(feed);
+            return feed;
+        }
+
+        @Override
+        public long firstInstance() {
+            return 1;
+        }
+
+        @Override
+        public Newest newestSnapshot(String name) {
+            return new Newest.KeepsNothing();
+        }
+
+        @Override
+        public byte[] state() throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public byte[] page(Map<String, String> query) throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public StreamCalls streams() throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public Loaded loadSnapshot(String name, long instance) throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public void storeSnapshot(String name, LogId log, long instance, byte[] state) throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public String howToStore(String name, String text) throws IOException {
+            throw notServed();
+        }
+
+        private static IOException notServed() {
+            return new IOException("this learner only sends the log");
+        }
+    }
+
+    private final BlockingQueue<Feed> feeds = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Void> differs = new CompletableFuture<>();
+    private final CompletableFuture<Void> resumed = new CompletableFuture<>();
+    private final MachineEntry layout = new MachineEntry(NAME);
+    private final ObjectCopy<Counter> copy = new MachineRig<>(Counter.class, new InMemory()).machine().copy();
+    private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, TimeUnit.SECONDS.toNanos(30), this::submit,
+            () -> CompletableFuture.completedFuture(new ReadPoint(1, LOG, 0)), null,
+            new Learners(List.of(new DisklessLearner())));
+
+    /** A copy that differs asks for a snapshot just before it ends its read. The thread is held up between the two. */
+    private CompletableFuture<ValueOutcome.Decided> submit(Notice notice) {
+        if (notice instanceof Notice.SnapshotRequest) {
+            differs.complete(null);
+            resumed.join();
+        }
+        return new CompletableFuture<>();
+    }
+
+    @AfterEach
+    void close() {
+        resumed.complete(null);
+        runner.close();
+    }
+
+    @Test
+    void aLateEndOfAReadLeavesTheNextFeedOpen() throws InterruptedException {
+        runner.start();
+        Feed first = feeds.take();
+        first.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
+        first.send(2, layout.write(OTHER, new Notice.Check(false, false)));
+        first.send(3, layout.write(OTHER, new Notice.Report(2, 4_711L, 0)));
+        differs.join();
+        first.send(4, null);
+        Feed second = feeds.take();
+        second.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
+        second.send(4, null);
+
+        // Only a tick lets a call pass, and the next tick follows the effects that were held up.
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        runner.calls().gate().pass(0, () -> passed.complete(null), passed::completeExceptionally);
+        resumed.complete(null);
+
+        assertThat(passed).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(first.isClosed).isTrue();
+        assertThat(second.isClosed).isFalse();
+    }
+}
