@@ -12,6 +12,7 @@ import io.synod.role.Links;
 import io.synod.role.Output;
 import io.synod.role.Role;
 import io.synod.role.Sender;
+import io.synod.torture.application.Payload;
 import io.synod.torture.history.History;
 import java.util.ArrayList;
 import java.util.List;

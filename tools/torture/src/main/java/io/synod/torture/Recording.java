@@ -1,6 +1,7 @@
 package io.synod.torture;
 
 import io.synod.cluster.ServiceCalls;
+import io.synod.torture.application.Payload;
 import io.synod.torture.history.History;
 import java.io.IOException;
 import java.net.URI;

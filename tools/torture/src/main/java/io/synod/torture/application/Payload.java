@@ -1,10 +1,10 @@
-package io.synod.torture;
+package io.synod.torture.application;
 
 /**
  * The texts that are submitted: an id, and filler that follows from the id, so that only the id needs to be kept. Most
  * are short, some of some kilobytes, and a few too large for one datagram.
  */
-final class Payload {
+public final class Payload {
 
     private static final int SHORT_CHARS_MAX = 160;
     private static final int MEDIUM_CHARS_MAX = 4_096;
@@ -17,7 +17,7 @@ final class Payload {
     private Payload() {}
 
     /** Returns the text of an id, which holds no blank. */
-    static String of(String id) {
+    public static String of(String id) {
         int hash = mixed(id.hashCode());
         int kind = Math.floorMod(hash, KINDS);
         int draw = (hash >>> 11) & 0xFFFFF;
@@ -29,7 +29,7 @@ final class Payload {
     }
 
     /** Returns the id of a text; the text itself if it is not that of an id. */
-    static String idOf(String text) {
+    public static String idOf(String text) {
         int blank = text.indexOf(' ');
         String id = blank < 0 ? text : text.substring(0, blank);
         return of(id).equals(text) ? id : text;

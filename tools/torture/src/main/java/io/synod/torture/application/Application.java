@@ -1,0 +1,70 @@
+package io.synod.torture.application;
+
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that a torture makes through one connection of a client library. Arguments and results are plain data, so
+ * the application may run in another process. Values travel as their ids, and {@link Payload} gives their bytes. A call
+ * throws {@link CallFailure} if the library reports an error. Thread-safe.
+ */
+public interface Application {
+
+    /** A value that a reader was given. */
+    record Item(Mark at, String id) {}
+
+    /** The values that a reader was given, and where the reader goes on. */
+    record Page(List<Item> items, Mark next) {}
+
+    /**
+     * Makes the writes one after the other, without waiting in between, and returns their outcomes.
+     *
+     * @param log the log that the places in the conditions belong to
+     */
+    List<Outcome> append(List<Write> writes, String log) throws IOException, InterruptedException;
+
+    /** Returns the end of the log. The call is linearizable. */
+    Mark position() throws IOException, InterruptedException;
+
+    /** Reads up to the end of the log. The call is linearizable. */
+    Page read(Selection selection, Mark from) throws IOException, InterruptedException;
+
+    /** Returns what a subscription has got. The subscription stays open for a call that goes on at the page's end. */
+    Page follow(Selection selection, Mark from) throws IOException, InterruptedException;
+
+    /**
+     * Runs a consumer until the consumer needs a result, or for a second.
+     *
+     * @param result the result for the value that the last call has returned; null if that call returned none
+     * @return the id of the value that needs a result; null for none
+     */
+    @Nullable
+    String consume(Write.Consumer consumer, Write.@Nullable Value result) throws IOException, InterruptedException;
+
+    Register.State update(String id) throws IOException, InterruptedException;
+
+    /** Queries the register. The call is linearizable. */
+    Register.State query() throws IOException, InterruptedException;
+
+    /** Closes the copy of the register, which leaves a snapshot. The next call begins with a new copy. */
+    void closeRegister() throws IOException, InterruptedException;
+
+    /**
+     * Waits a short time for the lock.
+     *
+     * @param renewed whether the lease is renewed until its release
+     * @return the fencing number; 0 if the lock did not become free
+     */
+    long acquire(boolean renewed) throws IOException, InterruptedException;
+
+    /** Returns whether this application believes that it holds the lock under a fencing number. */
+    boolean isHeld(long fence) throws IOException, InterruptedException;
+
+    void release(long fence) throws IOException, InterruptedException;
+
+    /** Closes the copy of the locks, which leaves a snapshot. The next call begins with a new copy. */
+    void closeLocks() throws IOException, InterruptedException;
+}

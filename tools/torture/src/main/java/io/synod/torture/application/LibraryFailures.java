@@ -1,0 +1,56 @@
+package io.synod.torture.application;
+
+import io.synod.ConflictException;
+import io.synod.LogGoneException;
+import io.synod.RefusedException;
+import io.synod.SynodException;
+import io.synod.torture.application.Outcome.Kind;
+import java.io.IOException;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Says what the exceptions of the library mean for a call. */
+final class LibraryFailures {
+
+    /** A call of the library. */
+    interface Call<T> {
+        T make() throws InterruptedException;
+    }
+
+    private LibraryFailures() {}
+
+    /** Makes a call, and turns whatever the call throws into a {@link CallFailure}. */
+    static <T> T guarded(Call<T> call) throws CallFailure, InterruptedException {
+        try {
+            return call.make();
+        } catch (RuntimeException e) {
+            throw of(e);
+        }
+    }
+
+    static CallFailure of(RuntimeException thrown) {
+        Throwable cause = thrown.getCause();
+        Throwable failure = thrown instanceof CompletionException && cause != null ? cause : thrown;
+        Kind kind = switch (failure) {
+            case ConflictException _ -> Kind.CONFLICT;
+            case LogGoneException _ -> Kind.GONE;
+            case RefusedException refused ->
+                    refused.reason() == RefusedException.Reason.UNAVAILABLE ? Kind.REFUSED : Kind.WRONG;
+            case SynodException _ -> Kind.UNKNOWN;
+            default -> Kind.WRONG;
+        };
+        CallFailure told = new CallFailure(kind, failure.toString());
+        told.initCause(failure);
+        return told;
+    }
+
+    /** Says what it means that a copy of an object has stopped for a reason. */
+    static Kind ofStoppedCopy(@Nullable Throwable reason) {
+        return switch (reason) {
+            case null -> Kind.WRONG;
+            case LogGoneException _ -> Kind.GONE;
+            case IOException _ -> Kind.UNKNOWN;
+            default -> ofStoppedCopy(reason.getCause());
+        };
+    }
+}

@@ -1,0 +1,217 @@
+package io.synod.torture.application;
+
+import static io.synod.torture.application.LibraryFailures.guarded;
+
+import io.synod.Append;
+import io.synod.Codec;
+import io.synod.History;
+import io.synod.Log;
+import io.synod.Position;
+import io.synod.Replicated;
+import io.synod.StreamEntry;
+import io.synod.Synod;
+import io.synod.lock.Lease;
+import io.synod.lock.Locks;
+import io.synod.model.Place;
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the calls of an {@link Application} in this process, through the public classes of the library alone. */
+public final class LocalApplication implements Application, AutoCloseable {
+
+    private static final String REGISTER = "register";
+    private static final String LOCKS = "locks";
+    /** A lease is shorter than most faults, so that holders lose the lock. */
+    private static final Duration LEASE = Duration.ofSeconds(1);
+    private static final Duration LOCK_WAIT = Duration.ofSeconds(3);
+
+    private final Synod synod;
+    private final Log<String> log;
+    private final Subscriptions subscriptions;
+    private final OpenCopy<Replicated<Register>> register;
+    private final OpenCopy<Locks> locks;
+    /** The leases that were not released, by their fencing numbers. */
+    private final Map<Long, Lease> leases = new ConcurrentHashMap<>();
+    private final Object consuming = new Object();
+    private @Nullable ConsumerRun consumerRun;
+
+    /** @param synod is closed together with this application */
+    public LocalApplication(Synod synod) {
+        this.synod = synod;
+        this.log = synod.log(Codec.TEXT);
+        this.subscriptions = new Subscriptions(log);
+        this.register = new OpenCopy<>(synod, REGISTER,
+                () -> synod.replicate(REGISTER, Register.class, new Register.InMemory()), Replicated::close);
+        this.locks = new OpenCopy<>(synod, LOCKS, () -> new Locks(synod, LOCKS), Locks::close);
+    }
+
+    @Override
+    public List<Outcome> append(List<Write> writes, String logId) throws CallFailure, InterruptedException {
+        List<CompletableFuture<Position>> positions =
+                guarded(() -> writes.stream().map(write -> begin(write, logId)).toList());
+        List<Outcome> outcomes = new ArrayList<>();
+        for (CompletableFuture<Position> position : positions) {
+            outcomes.add(outcomeOf(position));
+        }
+        return outcomes;
+    }
+
+    private CompletableFuture<Position> begin(Write write, String logId) {
+        String key = write.key();
+        Write.Value first = write.values().getFirst();
+        if (write.values().size() == 1 && first.streams().isEmpty() && write.conditions().isEmpty()) {
+            return key == null ? log.append(Payload.of(first.id())) : log.append(Payload.of(first.id()), key);
+        }
+        Append<String> append = Append.empty();
+        for (Write.Value value : write.values()) {
+            append = append.and(Payload.of(value.id())).to(value.streams().toArray(String[]::new));
+        }
+        for (Write.Condition condition : write.conditions()) {
+            append = append.ifUnchanged(condition.stream(), positionOf(new Mark(logId, condition.unchangedSince())));
+        }
+        return log.append(key == null ? append : append.withKey(key));
+    }
+
+    private static Outcome outcomeOf(CompletableFuture<Position> future) throws InterruptedException {
+        try {
+            Position at = future.get();
+            // The library also reports the index 0 when no learner has told it the index in time.
+            return Outcome.acknowledged(at.log(),
+                    new Place(at.instance(), at.index() == 0 ? Place.INDEX_UNKNOWN : at.index()));
+        } catch (ExecutionException e) {
+            return LibraryFailures.of(e.getCause() instanceof RuntimeException cause ? cause
+                    : new IllegalStateException(e)).outcome();
+        }
+    }
+
+    @Override
+    public Mark position() throws CallFailure, InterruptedException {
+        return guarded(() -> markOf(synod.position().join()));
+    }
+
+    @Override
+    public Page read(Selection selection, Mark from) throws CallFailure, InterruptedException {
+        History<String> read =
+                guarded(() -> log.stream(selection.streams().toArray(String[]::new)).read(positionOf(from)));
+        return new Page(read.entries().stream().map(LocalApplication::itemOf).toList(), markOf(read.next()));
+    }
+
+    @Override
+    public Page follow(Selection selection, Mark from) throws CallFailure, InterruptedException {
+        return guarded(() -> subscriptions.follow(selection, from));
+    }
+
+    @Override
+    public @Nullable String consume(Write.Consumer consumer, Write.@Nullable Value result)
+            throws CallFailure, InterruptedException {
+        synchronized (consuming) {
+            ConsumerRun run = consumerRun;
+            if (run == null || !run.isOf(consumer)) {
+                endConsumerRun();
+                run = new ConsumerRun(log, consumer);
+                consumerRun = run;
+            }
+            try {
+                return run.next(result);
+            } catch (CallFailure e) {
+                endConsumerRun();
+                throw e;
+            }
+        }
+    }
+
+    private void endConsumerRun() {
+        synchronized (consuming) {
+            if (consumerRun != null) {
+                consumerRun.close();
+                consumerRun = null;
+            }
+        }
+    }
+
+    @Override
+    public Register.State update(String id) throws CallFailure, InterruptedException {
+        return register.call(copy -> copy.call().update(id));
+    }
+
+    @Override
+    public Register.State query() throws CallFailure, InterruptedException {
+        return register.call(copy -> copy.read().state());
+    }
+
+    @Override
+    public void closeRegister() {
+        register.close();
+    }
+
+    @Override
+    public long acquire(boolean renewed) throws CallFailure, InterruptedException {
+        return locks.call(copy -> {
+            Lease lease = copy.tryAcquire("all", LOCK_WAIT, LEASE, renewed);
+            if (lease == null) {
+                return 0L;
+            }
+            // A lease that was abandoned stays open until it has certainly run out.
+            leases.values().stream().filter(former -> !former.isHeld()).map(Lease::fencingNumber).toList()
+                    .forEach(this::closeLease);
+            leases.put(lease.fencingNumber(), lease);
+            return lease.fencingNumber();
+        });
+    }
+
+    @Override
+    public boolean isHeld(long fence) {
+        Lease lease = leases.get(fence);
+        return lease != null && lease.isHeld();
+    }
+
+    @Override
+    public void release(long fence) throws CallFailure {
+        try {
+            closeLease(fence);
+        } catch (RuntimeException e) {
+            throw LibraryFailures.of(e);
+        }
+    }
+
+    private void closeLease(long fence) {
+        Lease lease = leases.remove(fence);
+        if (lease != null) {
+            lease.close();
+        }
+    }
+
+    @Override
+    public void closeLocks() {
+        locks.close();
+    }
+
+    static Item itemOf(StreamEntry<String> entry) {
+        return new Item(markOf(entry.position()), Payload.idOf(entry.value()));
+    }
+
+    static Mark markOf(Position position) {
+        return new Mark(position.log(), new Place(position.instance(), position.index()));
+    }
+
+    static Position positionOf(Mark mark) {
+        return new Position(mark.log(), mark.place().instance(), mark.place().index());
+    }
+
+    /** Closes the connection first, because that ends the calls that still wait. */
+    @Override
+    public void close() {
+        synod.close();
+        subscriptions.close();
+        endConsumerRun();
+        locks.close();
+    }
+}
