@@ -1,7 +1,6 @@
 package io.synod.submission;
 
 import io.synod.client.Admission;
-import io.synod.client.Client;
 import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
@@ -18,12 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Deterministic
 final class OutstandingCalls {
-
-    /**
-     * The client's lane that carries all values. A lane is an ordered sequence of values with its own session. All
-     * callers use the same lane, so that their values can share log entries and datagrams.
-     */
-    private static final int LANE = 0;
 
     /** Receives the outcome of each value once. */
     @FunctionalInterface
@@ -66,7 +59,7 @@ final class OutstandingCalls {
         }
     }
 
-    private final Client client;
+    private final ClientLane client;
     private final Ends ends;
     /** The calls without keys that wait for {@link #flush}. */
     private final List<Call> gathered = new ArrayList<>();
@@ -76,7 +69,7 @@ final class OutstandingCalls {
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final KeysUnderWay keyed;
 
-    OutstandingCalls(Client client, SubmissionRules rules, Ends ends) {
+    OutstandingCalls(ClientLane client, SubmissionRules rules, Ends ends) {
         this.client = client;
         this.ends = ends;
         this.keyed = new KeysUnderWay(rules);
@@ -92,7 +85,7 @@ final class OutstandingCalls {
         if (gathered.isEmpty()) {
             return;
         }
-        Admission all = client.submit(LANE, gatheredValues(), nowNanos);
+        Admission all = client.submit(gatheredValues(), nowNanos);
         long serial = all.firstSerial();
         for (Call call : gathered) {
             int count = call.values.size();
@@ -123,7 +116,7 @@ final class OutstandingCalls {
      * passed by itself, so that only the oversized value is refused.
      */
     private void passAlone(Call call, int from, int count, long nowNanos) {
-        Admission admission = client.submit(LANE, call.values.subList(from, from + count), nowNanos);
+        Admission admission = client.submit(call.values.subList(from, from + count), nowNanos);
         RefusalReason refusal = admission.refusal();
         if (refusal == null) {
             pending.addLast(new Pending(call.caller, admission.firstSerial(), from, count));
@@ -146,7 +139,7 @@ final class OutstandingCalls {
             int at = i;
             Consumer<ValueOutcome> outcome = known -> ends.accept(caller, at, 1, known);
             if (!keyed.join(keys.get(i), outcome)) {
-                Admission admission = client.submit(LANE, keys.get(i), values.get(i), nowNanos);
+                Admission admission = client.submit(keys.get(i), values.get(i), nowNanos);
                 RefusalReason refusal = admission.refusal();
                 if (refusal == null) {
                     keyed.begin(admission.firstSerial(), keys.get(i), outcome);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 public final class SubmissionMachine {
 
-    private final Client client;
+    private final ClientLane client;
     private final long deadlineNanos;
     private final Supplier<LogId> presentLog;
     private final ArrayDeque<SubmissionEffect> effects = new ArrayDeque<>();
@@ -41,19 +41,19 @@ public final class SubmissionMachine {
     private long inputNanos;
 
     /**
-     * Creates the machine of a client. No other code may submit values to that client's first lane.
+     * Creates the machine of a client's lane. No other code may submit values to that lane.
      *
      * @param deadlineNanos for how long the conditions of a refused append are brought up to date
      * @param presentLog gives the log that the client's node is in
      * @param learners gives the present learners. The machine only names them in its effects, and never calls them
      * @param random chooses among the learners
      */
-    public SubmissionMachine(Client client, long deadlineNanos, Supplier<LogId> presentLog,
+    public SubmissionMachine(ClientLane client, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random) {
         this(client, deadlineNanos, presentLog, learners, random, new SubmissionRules());
     }
 
-    SubmissionMachine(Client client, long deadlineNanos, Supplier<LogId> presentLog,
+    SubmissionMachine(ClientLane client, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random, SubmissionRules rules) {
         this.client = client;
         this.deadlineNanos = deadlineNanos;
@@ -155,7 +155,7 @@ public final class SubmissionMachine {
         questions.onAnswer(number, answer);
     }
 
-    /** Takes an output of the client. This method submits nothing, so the host may call it while a round ends. */
+    /** Takes an output of the lane. This method submits nothing, so the host may call it while a round ends. */
     public void onOutput(ClientOutput output, long nowNanos) {
         inputNanos = nowNanos;
         switch (output) {

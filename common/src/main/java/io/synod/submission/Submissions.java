@@ -137,7 +137,8 @@ public final class Submissions implements OutputSink {
      */
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners) {
-        this.machine = new SubmissionMachine(client, deadlineNanos, presentLog, learners, new SplittableRandom());
+        this.machine = new SubmissionMachine(ClientLane.of(client, 0), deadlineNanos, presentLog, learners,
+                new SplittableRandom());
         this.loop = loop;
         this.presentLog = presentLog;
         this.clearance = machine.clearance();

@@ -98,8 +98,8 @@ class SubmissionMachineTests {
     private SubmissionMachine machine = machine(new SubmissionRules());
 
     private SubmissionMachine machine(SubmissionRules rules) {
-        return new SubmissionMachine(client, DEADLINE_NANOS, () -> presentLog, () -> learners, new SplittableRandom(2),
-                rules);
+        return new SubmissionMachine(ClientLane.of(client, 0), DEADLINE_NANOS, () -> presentLog, () -> learners,
+                new SplittableRandom(2), rules);
     }
 
     private List<SubmissionEffect> effects() {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +92,12 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
     public AtomicAppend withoutValues() {
         return new AtomicAppend(false, List.of(), moves, conditions);
+    }
+
+    /** Returns the positions that must be valid in the log which takes the append (rule T11). */
+    public List<Place> positions() {
+        return Stream.concat(conditions.stream().map(Condition::since), moves.stream().map(Move::to))
+                .filter(place -> !place.isNowhere()).toList();
     }
 
     /** Returns the append's value at an index, encoded as a {@link LabeledValue}. */

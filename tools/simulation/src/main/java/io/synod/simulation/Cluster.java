@@ -2,7 +2,6 @@ package io.synod.simulation;
 
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.client.Client;
-import io.synod.client.ClientOutput;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerOutput;
 import io.synod.learner.LearnerRecovery;
@@ -74,7 +73,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     private final StoreNemesis storeNemesis;
     private final List<Host> hosts = new ArrayList<>();
     private final List<HostedRoles> hostedRoles = new ArrayList<>();
-    private final List<User> users = new ArrayList<>();
+    private final Workload workload;
     private final Map<NodeId, Integer> hostsByName = new HashMap<>();
     private final AcceptorStores acceptorStores;
     private final Operator operator;
@@ -126,6 +125,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         this.acceptorStores =
                 new AcceptorStores(checker, faults, layout.acceptors(), options.members().spares(),
                         options.faults().forgetfulMax());
+        this.workload = new Workload(options, roles, this, events, random.fork("workload"), checks);
         for (NodeType type : NodeType.values()) {
             for (int id = 0; id < hostsOf(type); id++) {
                 addHost(type, id);
@@ -147,8 +147,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         this.readers = new Readers(events, random.fork("readers"), options.load().readNanosMean(), learners,
                 hosts, hostedRoles, checker.log().decided(), checks);
         this.liveness =
-                new LivenessCheck(settings, checker, users, readers, hostedRoles, acceptorStores, learnerStores,
-                        operator.isActive(), this::isGone);
+                new LivenessCheck(settings, checker, workload.users(), readers, hostedRoles, acceptorStores,
+                        learnerStores, operator.isActive(), this::isGone);
         this.mistakes = new Mistakes(events, random.fork("mistakes"), options.members().mistakeShare(), this, faults);
         this.members = new MembersOperator(events, random.fork("members"), options.members(), this, hostedRoles,
                 mistakes, faults, trace);
@@ -188,8 +188,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         hosts.add(host);
         hostedRoles.add(HostedRoles.NONE);
         if (type == NodeType.CLIENT) {
-            users.add(new User(
-                    id, options.load(), settings.lanes(), events, own.fork("user"), checker.log(), host));
+            workload.addClient(host, own);
         }
     }
 
@@ -206,6 +205,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     /** Whether the history can be judged now: acceptors have formed the present log. */
     boolean canJudge() {
         return logsOfHistory.isPresentLogKnown();
+    }
+
+    Workload workload() {
+        return workload;
     }
 
     ClusterChecker checker() {
@@ -227,7 +230,6 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         for (Host host : hosts) {
             events.after(random.chance(0.8) ? 0 : random.between(0, 2_000_000_000L), () -> boot(host));
         }
-        users.forEach(User::start);
         nemesis.start();
         storeNemesis.start();
         operator.start();
@@ -295,7 +297,6 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             if (roles.client() != null) {
                 // Every other one: a client that is followed does not leave.
                 roles.client().follow(host.id() % 2 == 1);
-                users.get(host.id()).clientStarted(roles.client());
             }
             return roles;
         }
@@ -481,19 +482,18 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     }
 
     void restUsers() {
-        users.forEach(User::rest);
         readers.rest();
         listeners.forEach(ClusterListener::restUsers);
     }
 
     /** Submits values through each client. */
     void submit(int values) {
-        users.forEach(user -> user.submit(values));
+        workload.users().forEach(user -> user.submit(values));
     }
 
     /** Has each user submit as many values of a length as it lacks to have so many open. */
     void fillUp(int open, int valueBytes) {
-        users.forEach(user -> user.submit(Math.max(0, open - user.openCount()), () -> valueBytes));
+        workload.users().forEach(user -> user.submit(Math.max(0, open - user.openCount()), () -> valueBytes));
     }
 
     /** Cuts the link from one host to another. */
@@ -635,9 +635,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     @Override
     public void down(Host host) {
         hostedRoles.set(host.index(), HostedRoles.NONE);
-        if (host.type() == NodeType.CLIENT) {
-            users.get(host.id()).clientDown();
-        } else if (isLearner(host)) {
+        if (isLearner(host)) {
             readers.down(host.id());
         }
         listeners.forEach(listener -> listener.hostDown(host));
@@ -646,9 +644,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     @Override
     public void output(Host host, Output output) {
         trace.print(() -> host + ": " + output);
-        if (output instanceof ClientOutput fromClient) {
-            users.get(host.id()).output(fromClient);
-        } else if (host.type() == NodeType.CLIENT) {
+        if (host.type() == NodeType.CLIENT) {
             Client client = hostedRoles.get(host.index()).client();
             if (client != null) {
                 followed.output(host.id(), output, client.logId());

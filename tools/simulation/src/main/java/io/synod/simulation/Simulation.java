@@ -67,9 +67,11 @@ public final class Simulation {
             pass(HEALTHY_LOAD_NANOS);
             cluster.restUsers();
             await("an outcome for each value, and an answer for each read", cluster.liveness()::openCalls);
+            await("the calls of applications", cluster.workload()::openCalls);
             cluster.submit(1);
             await("the probes' outcomes, one leader, and level learners", cluster.liveness()::obstacle);
             cluster.liveness().checkEnd();
+            cluster.workload().judge();
         } catch (RunFailure found) {
             failure = found;
             trace.record(String.valueOf(found.getMessage()));

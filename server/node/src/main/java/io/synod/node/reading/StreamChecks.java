@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,10 +106,8 @@ public final class StreamChecks {
      */
     public AppendFindings check(@Nullable String logId, AtomicAppend append) throws InterruptedException {
         awaitPresent();
-        Stream.concat(append.conditions().stream().map(AtomicAppend.Condition::since),
-                append.moves().stream().map(AtomicAppend.Move::to))
-                .filter(place -> !place.isNowhere()).forEach(place -> ReadProblems.requireSameLog(log, logId,
-                        new LogPosition(place.instance(), place.index())));
+        append.positions().forEach(
+                place -> ReadProblems.requireSameLog(log, logId, new LogPosition(place.instance(), place.index())));
         long endNanos = System.nanoTime() + SEARCH_NANOS;
         List<ConsumerPosition> all = append.moves().isEmpty() ? List.of() : consumers.ask(LogState::consumers);
         return new AppendFindings(log.logId(),

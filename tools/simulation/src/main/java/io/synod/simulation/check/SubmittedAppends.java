@@ -74,14 +74,6 @@ public final class SubmittedAppends {
                     .toBytes();
         }
 
-        public Bytes key() {
-            return key;
-        }
-
-        public AtomicAppend append() {
-            return append;
-        }
-
         /** Returns the value that is submitted. */
         public Bytes bytes() {
             return bytes;
@@ -102,6 +94,7 @@ public final class SubmittedAppends {
     private final List<Attempt> attempts = new ArrayList<>();
     private final Map<Bytes, Attempt> byBytes = new HashMap<>();
     private final Map<Verdict, Long> told = new EnumMap<>(Verdict.class);
+    private final Map<Bytes, Integer> heldByKey = new HashMap<>();
     private long values;
 
     SubmittedAppends(Checks checks) {
@@ -128,7 +121,12 @@ public final class SubmittedAppends {
         return values;
     }
 
-    /** Notes that a user submits an append. */
+    /** Whether several appends have held under a key, which the log had forgotten or lost in between. */
+    public boolean isReused(Bytes key) {
+        return heldByKey.getOrDefault(key, 0) > 1;
+    }
+
+    /** Notes that an append is handed to a client. */
     public Attempt submit(Bytes key, AtomicAppend append) {
         Attempt attempt = new Attempt(attempts.size(), key, append);
         attempts.add(attempt);
@@ -145,7 +143,10 @@ public final class SubmittedAppends {
         attempt.turnInPresentLog = turn.instance;
         attempt.turns.add(turn);
         checks.that(!attempt.isRefused || turn.verdict != Verdict.HELD, "T7", "%s was refused before", attempt);
-        values += turn.verdict == Verdict.HELD ? attempt.append.values().size() : 0;
+        if (turn.verdict == Verdict.HELD) {
+            values += attempt.append.values().size();
+            heldByKey.merge(attempt.key, 1, Integer::sum);
+        }
     }
 
     /** Another log continues after an instance: later turns were none, though users may have been told of them. */
@@ -184,8 +185,9 @@ public final class SubmittedAppends {
      * of those.
      */
     private Stream<Attempt> heldBeside(Attempt attempt) {
-        return attempts.stream().filter(other -> other.key.equals(attempt.key) && other.had(
-                held -> held.verdict == Verdict.HELD && attempt.had(turn -> turn.instance == held.instance)));
+        return attempts.stream().filter(other -> other.append.hasKey() && other.key.equals(attempt.key)
+                && other.had(held -> held.verdict == Verdict.HELD
+                        && attempt.had(turn -> turn.instance == held.instance)));
     }
 
     private void count(Attempt attempt) {

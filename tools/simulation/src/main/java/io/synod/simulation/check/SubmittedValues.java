@@ -1,18 +1,19 @@
 package io.synod.simulation.check;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.SessionId;
-import io.synod.protocol.stream.LabeledValue;
-import io.synod.protocol.stream.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that was submitted, and its outcome. Checks that only submitted values are delivered, each at most once
+ * Every value that clients have taken. Checks that only submitted values are delivered, each at most once
  * and a session's in the order of submission, and that each outcome that a user is given is true (rules S8 and S9). Of
  * the values under an idempotency key one is delivered, and all who submitted it are given the same outcome.
  */
@@ -33,45 +34,36 @@ public final class SubmittedValues {
 
     /** A delivery under a key. */
     private static final class Keyed {
-        private final Submission submission;
+        private final Value value;
         private final Position at;
         /** What was submitted from this serial on met only logs without it. */
         private long lostFrom = Long.MAX_VALUE;
 
-        Keyed(Submission submission, Position at) {
-            this.submission = submission;
+        Keyed(Value value, Position at) {
+            this.value = value;
             this.at = at;
-        }
-
-        boolean isOf(Bytes value) {
-            return submission.value().equals(value);
         }
 
         @Override
         public String toString() {
-            return submission + " at " + at;
+            return value.name + " at " + at;
         }
     }
 
-    /** An idempotency key, and what was delivered under it. */
+    /** What was delivered under an idempotency key. */
     private static final class Key {
-        private final Bytes name;
-        private final List<Keyed> delivered = new ArrayList<>();
-
-        Key(Bytes name) {
-            this.name = name;
-        }
+        private final List<Keyed> delivered = new ArrayList<>(1);
 
         private Stream<Keyed> metBy(Submission submission) {
             return delivered.stream().filter(it -> submission.serial < it.lostFrom);
         }
 
         boolean delivered(Submission submission, Position told) {
-            return metBy(submission).anyMatch(it -> it.isOf(submission.value()) && told.matches(it.at));
+            return metBy(submission).anyMatch(it -> it.value.equals(submission.value) && told.matches(it.at));
         }
 
         boolean deliveredAnother(Submission submission) {
-            return metBy(submission).anyMatch(it -> !it.isOf(submission.value()));
+            return metBy(submission).anyMatch(it -> !it.value.equals(submission.value));
         }
 
         /** What the log has under it last; null for nothing. */
@@ -83,86 +75,65 @@ public final class SubmittedValues {
     }
 
     /**
-     * What a value's bytes follow from. The bytes themselves are not kept, since a run may submit gigabytes that are
-     * refused.
+     * Bytes that were submitted once or several times. Without a key, the log may deliver them once for each submission
+     * that was not refused. The bytes themselves are not kept, since a run may submit gigabytes that are refused.
      */
-    private record Recipe(long serial, int user, int length, List<String> streams) {
-
-        Bytes bytes() {
-            byte[] value = new byte[length];
-            for (int i = 0; i < length; i++) {
-                value[i] = i < 8 ? (byte) (serial >>> (56 - 8 * i)) : (byte) (serial + user + i);
-            }
-            return new Labels(streams, Map.of()).attachTo(Bytes.wrap(value));
-        }
-    }
-
-    /** A submitted value and what is known of it. */
-    public static final class Submission {
-        private final long serial;
-        private final int user;
-        private final Recipe recipe;
+    private static final class Value {
+        private final String name;
+        private final long firstSerial;
         private final @Nullable Key key;
-        private final long submittedNanos;
-        private @Nullable Position delivered;
+        private int submissions;
+        private int refusals;
+        private final List<Position> delivered = new ArrayList<>(1);
         /** Where former logs had it. */
         private final List<Position> lost = new ArrayList<>(0);
-        private Outcome outcome = Outcome.OPEN;
 
-        private Submission(long serial, int user, Recipe recipe, @Nullable Key key, long submittedNanos) {
-            this.serial = serial;
-            this.user = user;
-            this.recipe = recipe;
+        Value(int client, long firstSerial, @Nullable Key key) {
+            this.name = "value " + firstSerial + " of client " + client;
+            this.firstSerial = firstSerial;
             this.key = key;
-            this.submittedNanos = submittedNanos;
         }
 
-        public Bytes value() {
-            return recipe.bytes();
-        }
-
-        /** The idempotency key; null if it has none. */
-        public @Nullable Bytes key() {
-            return key == null ? null : key.name;
-        }
-
-        public Outcome outcome() {
-            return outcome;
-        }
-
-        public long submittedNanos() {
-            return submittedNanos;
+        /** Whether the value has a place of its own in the order of a session. */
+        boolean isInTurn() {
+            return key == null && submissions == 1;
         }
 
         @Override
         public String toString() {
-            return "value " + serial + " of user " + user + " (" + value() + ", " + outcome + ", "
-                    + (delivered == null ? "not delivered" : "delivered at " + delivered) + ")";
+            return name + (delivered.isEmpty() ? " (not delivered)" : " (delivered at " + delivered + ")");
         }
     }
 
-    /** What a user knows of a value. */
-    public enum Outcome {
-        OPEN,
-        DECIDED,
-        REFUSED,
-        UNKNOWN,
-        /** The client crashed, so no outcome will come. */
-        LOST
+    /** One submission of a value, which a client has taken. */
+    public static final class Submission {
+        private final long serial;
+        private final Value value;
+
+        private Submission(long serial, Value value) {
+            this.serial = serial;
+            this.value = value;
+        }
+
+        public boolean hasKey() {
+            return value.key != null;
+        }
+
+        @Override
+        public String toString() {
+            return value.toString();
+        }
     }
 
     private final Checks checks;
-    private final List<Submission> submissions = new ArrayList<>();
+    private final Map<Digest, Value> values = new LinkedHashMap<>();
+    private final Map<Bytes, Key> keys = new LinkedHashMap<>();
     private final Map<SessionId, Long> lastSerials = new HashMap<>();
-    private final List<Submission> keyed = new ArrayList<>();
+    private long nextSerial;
     private long deliveredCount;
 
     public SubmittedValues(Checks checks) {
         this.checks = checks;
-    }
-
-    public List<Submission> all() {
-        return submissions;
     }
 
     /** How many values were delivered. */
@@ -170,45 +141,25 @@ public final class SubmittedValues {
         return deliveredCount;
     }
 
-    /** Makes a value of at least 16 bytes that no other equals, and notes that a user submits it. */
-    public Submission submit(int user, int bytes, List<String> streams, long nowNanos) {
-        return add(new Submission(submissions.size(), user, newValue(user, bytes, streams), null, nowNanos));
+    /** Whether several values were delivered under a key, which the log had forgotten or lost in between. */
+    public boolean isReused(Bytes key) {
+        Key known = keys.get(key);
+        return known != null && known.delivered.size() > 1;
     }
 
-    /** The same with an idempotency key that no other has. */
-    public Submission submitUnderNewKey(int user, int bytes, List<String> streams, long nowNanos) {
-        Key key = new Key(Bytes.ofUtf8("key-" + submissions.size()));
-        return addKeyed(new Submission(submissions.size(), user, newValue(user, bytes, streams), key, nowNanos));
-    }
-
-    /** The same under the key of another value. */
-    public Submission submitUnderKeyOf(Submission other, int user, int bytes, long nowNanos) {
-        return addKeyed(
-                new Submission(submissions.size(), user, newValue(user, bytes, List.of()), other.key, nowNanos));
-    }
-
-    /** Notes that a user submits a value again under its key. */
-    public Submission submitAgain(Submission before, int user, long nowNanos) {
-        return add(new Submission(submissions.size(), user, before.recipe, before.key, nowNanos));
-    }
-
-    /** The values under keys that were submitted last, at most {@code max}. */
-    public List<Submission> lastKeyed(int max) {
-        return keyed.subList(Math.max(0, keyed.size() - max), keyed.size());
-    }
-
-    private Submission addKeyed(Submission submission) {
-        keyed.add(submission);
-        return add(submission);
-    }
-
-    private Submission add(Submission submission) {
-        submissions.add(submission);
-        return submission;
-    }
-
-    private Recipe newValue(int user, int bytes, List<String> streams) {
-        return new Recipe(submissions.size(), user, bytes, streams);
+    /**
+     * Notes that a client has taken a value.
+     *
+     * @param key null for none; equal bytes must always have the same key
+     */
+    public Submission submit(int client, Bytes bytes, @Nullable Bytes key) {
+        Key known = key == null ? null : keys.computeIfAbsent(key, _ -> new Key());
+        Value value = values.computeIfAbsent(Digest.of(bytes), _ -> new Value(client, nextSerial, known));
+        if (!Objects.equals(value.key, known)) {
+            throw new IllegalArgumentException(value + " is submitted again under another key");
+        }
+        value.submissions++;
+        return new Submission(nextSerial++, value);
     }
 
     /**
@@ -216,26 +167,33 @@ public final class SubmittedValues {
      *
      * @param keysRememberedSince a key of a value delivered in this instance or since must be remembered
      */
-    public void delivered(SessionId session, Bytes value, Position position, long keysRememberedSince) {
-        long serial = serial(value);
-        checks.that(
-                serial >= 0 && serial < submissions.size() && submissions.get((int) serial).value().equals(value),
-                "S8",
-                "%s delivers a value that nobody submitted",
-                position);
-        Submission submission = submissions.get((int) serial);
+    public void delivered(SessionId session, Bytes bytes, Position position, long keysRememberedSince) {
+        Value value = values.get(Digest.of(bytes));
+        if (value == null) {
+            throw RunFailure.safety("S8", "%s delivers a value that nobody submitted", position);
+        }
         deliveredCount++;
-        if (submission.key != null) {
-            deliveredUnder(submission.key, submission, position, keysRememberedSince);
+        if (value.key != null) {
+            Keyed before = value.key.newest();
+            checks.that(before == null || before.at.instance() < keysRememberedSince, "S8",
+                    "%s is delivered at %s, though under the same key there was %s", value.name, position, before);
+            value.key.delivered.add(new Keyed(value, position));
             return;
         }
-        checks.that(submission.delivered == null, "S8", "%s is delivered again at %s", submission, position);
-        submission.delivered = position;
-        checks.that(
-                submission.outcome != Outcome.REFUSED, "S8", "%s was refused, but delivered", submission);
-        Long last = lastSerials.put(session, serial);
-        checks.that(
-                last == null || last < serial, "S8", "session %s delivers %s after %d", session, submission, last);
+        checks.that(value.delivered.size() < value.submissions, "S8", "%s is delivered again at %s", value, position);
+        value.delivered.add(position);
+        checkRefusals(value);
+        if (value.isInTurn()) {
+            Long last = lastSerials.put(session, value.firstSerial);
+            checks.that(last == null || last < value.firstSerial, "S8", "session %s delivers %s after %d", session,
+                    value, last);
+        }
+    }
+
+    private void checkRefusals(Value value) {
+        int allowed = value.submissions - value.refusals;
+        checks.that(value.delivered.size() <= allowed && (allowed > 0 || value.lost.isEmpty()), "S8",
+                "%s was refused, but delivered", value);
     }
 
     /**
@@ -243,89 +201,46 @@ public final class SubmittedValues {
      */
     void continueAfter(long last) {
         lastSerials.clear();
-        for (Submission submission : submissions) {
-            Position at = submission.delivered;
-            if (at != null && at.instance() > last) {
-                submission.lost.add(at);
-                submission.delivered = null;
+        for (Value value : values.values()) {
+            while (!value.delivered.isEmpty() && value.delivered.getLast().instance() > last) {
+                value.lost.add(value.delivered.removeLast());
             }
-            if (submission.key != null) {
-                submission.key.delivered.stream()
-                        .filter(it -> it.at.instance() > last && it.lostFrom == Long.MAX_VALUE)
-                        .forEach(it -> it.lostFrom = submissions.size());
-            }
+        }
+        for (Key key : keys.values()) {
+            key.delivered.stream().filter(it -> it.at.instance() > last && it.lostFrom == Long.MAX_VALUE)
+                    .forEach(it -> it.lostFrom = nextSerial);
         }
     }
 
     /** Notes that the log that another one continues had delivered a value, one after the other. */
-    void deliveredBefore(SessionId session, Bytes value) {
-        Submission submission = submissions.get((int) serial(value));
-        if (submission.key == null) {
-            lastSerials.put(session, submission.serial);
+    void deliveredBefore(SessionId session, Bytes bytes) {
+        Value value = Objects.requireNonNull(values.get(Digest.of(bytes)));
+        if (value.isInTurn()) {
+            lastSerials.put(session, value.firstSerial);
         }
     }
 
-    private static long serial(Bytes submitted) {
-        LabeledValue labeled = LabeledValue.of(submitted);
-        Bytes value = labeled == null ? submitted : labeled.value();
-        return value.length() < 8 ? -1 : ((long) value.intAt(0) << 32) | (value.intAt(4) & 0xFFFF_FFFFL);
-    }
-
-    private void deliveredUnder(Key key, Submission submission, Position position, long keysRememberedSince) {
-        Keyed before = key.newest();
-        checks.that(
-                before == null || before.at.instance() < keysRememberedSince,
-                "S8",
-                "%s is delivered at %s, though under the same key there was %s",
-                submission,
-                position,
-                before);
-        key.delivered.add(new Keyed(submission, position));
-    }
-
-    /** Notes that a user was told that a value is decided. */
+    /** Notes that a client says that a value is decided. */
     public void decided(Submission submission, Position position) {
-        settle(submission, Outcome.DECIDED);
+        Value value = submission.value;
         checks.that(
-                submission.key == null
-                        ? position.matches(submission.delivered) || submission.lost.stream().anyMatch(position::matches)
-                        : submission.key.delivered(submission, position),
-                "S9",
-                "a user was told that %s was delivered at %s",
-                submission,
-                position);
+                value.key == null
+                        ? value.delivered.stream().anyMatch(position::matches)
+                                || value.lost.stream().anyMatch(position::matches)
+                        : value.key.delivered(submission, position),
+                "S9", "a user was told that %s was delivered at %s", submission, position);
     }
 
-    /** Notes that a user was told that the key of a value stands for another. */
+    /** Notes that a client says that the key of a value stands for another. */
     public void refusedForItsKey(Submission submission) {
-        settle(submission, Outcome.REFUSED);
-        checks.that(
-                submission.key != null && submission.key.deliveredAnother(submission),
-                "S9",
-                "a user was told that another value than %s was delivered under its key",
-                submission);
+        Key key = submission.value.key;
+        checks.that(key != null && key.deliveredAnother(submission), "S9",
+                "a user was told that another value than %s was delivered under its key", submission);
     }
 
-    /** Notes that a user was told that this submission of a value certainly failed; under a key another may succeed. */
+    /** Notes that a client says that this submission certainly failed; under a key another may succeed. */
     public void refused(Submission submission) {
-        settle(submission, Outcome.REFUSED);
-        checks.that(submission.delivered == null && submission.lost.isEmpty(), "S8", "%s was refused, but delivered",
-                submission);
-    }
-
-    /** Notes that a user was told that the outcome of a value is unknown. */
-    public void unknown(Submission submission) {
-        settle(submission, Outcome.UNKNOWN);
-    }
-
-    /** Notes that the client crashed before there was an outcome. */
-    public void lost(Submission submission) {
-        settle(submission, Outcome.LOST);
-    }
-
-    private void settle(Submission submission, Outcome outcome) {
-        checks.that(
-                submission.outcome == Outcome.OPEN, "S9", "a second outcome of %s: %s", submission, outcome);
-        submission.outcome = outcome;
+        submission.value.refusals++;
+        checkRefusals(submission.value);
     }
 }

@@ -1,0 +1,45 @@
+package io.synod.submission;
+
+import io.synod.client.Admission;
+import io.synod.client.Client;
+import io.synod.client.ValueKey;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import java.util.List;
+
+/**
+ * The lane of a {@link Client} to which a {@link SubmissionMachine} submits. A lane is an ordered sequence of values
+ * with its own session. All callers of a machine use one lane, so that their values can share log entries and
+ * datagrams. Only the thread that runs the client may call these methods.
+ */
+public interface ClientLane {
+
+    /** As {@link Client#submit(int, List, long)}. */
+    Admission submit(List<Bytes> values, long nowNanos);
+
+    /** As {@link Client#submit(int, ValueKey, Bytes, long)}. */
+    Admission submit(ValueKey key, Bytes value, long nowNanos);
+
+    /** As {@link Client#logId}. */
+    LogId logId();
+
+    /** Returns the lane of a client that has the given number, from 0. */
+    static ClientLane of(Client client, int lane) {
+        return new ClientLane() {
+            @Override
+            public Admission submit(List<Bytes> values, long nowNanos) {
+                return client.submit(lane, values, nowNanos);
+            }
+
+            @Override
+            public Admission submit(ValueKey key, Bytes value, long nowNanos) {
+                return client.submit(lane, key, value, nowNanos);
+            }
+
+            @Override
+            public LogId logId() {
+                return client.logId();
+            }
+        };
+    }
+}

@@ -1,0 +1,126 @@
+package io.synod.simulation;
+
+import io.synod.client.Client;
+import io.synod.learner.Learner;
+import io.synod.model.History;
+import io.synod.model.Violation;
+import io.synod.protocol.NodeType;
+import io.synod.role.Output;
+import io.synod.simulation.call.AppendMaker;
+import io.synod.simulation.call.Application;
+import io.synod.simulation.call.ClientHost;
+import io.synod.simulation.call.LearnerDesk;
+import io.synod.simulation.call.LogWitness;
+import io.synod.simulation.call.ValueMaker;
+import io.synod.simulation.call.Writes;
+import io.synod.simulation.check.Checks;
+import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.option.Options;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.simulation.world.ClusterListener;
+import io.synod.simulation.world.EventQueue;
+import io.synod.simulation.world.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The applications of a run on the clients' hosts, and the judgement of what they were told. */
+final class Workload implements ClusterListener {
+
+    private final Options options;
+    private final Cluster cluster;
+    private final EventQueue events;
+    private final ClientHost.Shared shared;
+    private final Writes writes;
+    private final ValueMaker values;
+    private final AppendMaker appends;
+    private final List<ClientHost> clients = new ArrayList<>();
+    private final List<User> users = new ArrayList<>();
+
+    /** @param cluster has its checker and its learners' stores, and may lack everything else yet */
+    Workload(Options options, Roles roles, Cluster cluster, EventQueue events, SeededRandom random, Checks checks) {
+        this.options = options;
+        this.cluster = cluster;
+        this.events = events;
+        History history = cluster.history();
+        LearnerDesk learners = new LearnerDesk(events, cluster.checker().log());
+        this.shared = new ClientHost.Shared(events, history, cluster.checker().log(), learners, roles,
+                options.load().deadlineNanos());
+        this.writes = new Writes(history, cluster.checker().log(), checks);
+        this.values = new ValueMaker(writes, random.fork("values"));
+        this.appends = new AppendMaker(options.load().streams(), random.fork("appends"), writes, cluster.checker());
+        List.of(writes, new LogWitness(history), this).forEach(cluster::listen);
+    }
+
+    /** Puts applications on the host of the next client. */
+    void addClient(Host host, SeededRandom random) {
+        ClientHost client = new ClientHost(host, shared, random.fork("submissions"));
+        clients.add(client);
+        User user = new User(client, options.load(), events, random.fork("user"), writes, values, appends);
+        users.add(user);
+        client.add(user);
+    }
+
+    /** The users of the clients, by id. */
+    List<User> users() {
+        return users;
+    }
+
+    private Stream<Application> applications() {
+        return clients.stream().flatMap(client -> client.applications().stream());
+    }
+
+    @Override
+    public void start() {
+        users.forEach(User::start);
+    }
+
+    @Override
+    public void hostStarting(Host host, @Nullable Client client, @Nullable Learner learner) {
+        if (client != null) {
+            clients.get(host.id()).started(client);
+        }
+    }
+
+    @Override
+    public void hostDown(Host host) {
+        if (host.type() == NodeType.CLIENT) {
+            clients.get(host.id()).down();
+        }
+    }
+
+    @Override
+    public void output(Host host, Output output) {
+        if (host.type() == NodeType.CLIENT) {
+            clients.get(host.id()).output(output);
+        }
+    }
+
+    @Override
+    public void heal() {
+        applications().forEach(Application::heal);
+    }
+
+    @Override
+    public void restUsers() {
+        applications().forEach(Application::rest);
+    }
+
+    /** Says which calls of applications still wait for an answer; null if none does. */
+    @Nullable
+    String openCalls() {
+        return applications().map(Application::openCalls).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /** Fails the run if the model finds a broken promise in the history. */
+    void judge() {
+        applications().forEach(Application::finish);
+        writes.finish();
+        List<Violation> violations = cluster.canJudge() ? cluster.history().judge().violations() : List.of();
+        if (!violations.isEmpty()) {
+            throw RunFailure.safety("model", "%s (%d violations in all)", violations.getFirst(), violations.size());
+        }
+    }
+}

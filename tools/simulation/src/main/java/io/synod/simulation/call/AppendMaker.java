@@ -1,0 +1,152 @@
+package io.synod.simulation.call;
+
+import io.synod.model.Write;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.Place;
+import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.check.LogMirror;
+import io.synod.simulation.random.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes up the appends of all users of a run. Their conditions and moves are fresh, stale or just on the edge, and some
+ * have positions of a log that has ended since.
+ */
+public final class AppendMaker {
+
+    private static final int CONSUMERS = 3;
+    private static final int VALUES_MAX = 16;
+
+    /** One of this many of the newest appends under keys may be submitted again. */
+    private static final int RETRIED = 6;
+
+    /** A reader is at most so many instances behind. */
+    private static final long BEHIND_MAX = 300;
+
+    private final int streams;
+    private final SeededRandom random;
+    private final Writes writes;
+    private final ClusterChecker checker;
+    private final LogMirror log;
+    private final List<Writes.Append> lastKeyed = new ArrayList<>();
+    /** An append that a user has prepared, and submits some time later. */
+    private Writes.@Nullable Append prepared;
+
+    /** @param streams how many names of streams there are */
+    public AppendMaker(int streams, SeededRandom random, Writes writes, ClusterChecker checker) {
+        this.streams = streams;
+        this.random = random;
+        this.writes = writes;
+        this.checker = checker;
+        this.log = checker.log();
+    }
+
+    /** Returns the name of a stream, by its number from 1. */
+    static String stream(int number) {
+        return "s" + number;
+    }
+
+    /** Returns between {@code min} and two streams, which may be equal. */
+    public List<String> someStreams(int min) {
+        return Stream.generate(() -> stream(random.between(1, streams))).limit(random.between(min, 2)).toList();
+    }
+
+    /**
+     * Returns a new append, one that was prepared a while ago, one submitted lately with the same or newer conditions,
+     * or another append under that one's key.
+     */
+    public Writes.Append next() {
+        if (lastKeyed.isEmpty() || random.chance(0.6)) {
+            Writes.Append made = newAppend(random.chance(0.5) ? "append-" + writes.newId() : null);
+            Writes.Append earlier = prepared;
+            if (!random.chance(0.1)) {
+                return made;
+            }
+            prepared = made;
+            return earlier == null ? next() : earlier;
+        }
+        Writes.Append before = lastKeyed.get(random.between(0, lastKeyed.size() - 1));
+        if (random.chance(0.15)) {
+            return newAppend(before.key());
+        }
+        // To the history, all attempts of one write have the same conditions.
+        return before.write() == null && random.nextBoolean() ? withFreshConditions(before) : before;
+    }
+
+    private Writes.Append withFreshConditions(Writes.Append before) {
+        AtomicAppend append = before.append().withConditions(before.append().conditions().stream()
+                .map(condition -> new AtomicAppend.Condition(condition.stream(), present())).toList());
+        return new Writes.Append(append, before.key(), LogId.UNKNOWN, null);
+    }
+
+    private Writes.Append newAppend(@Nullable String key) {
+        // An append that will be repeated with other conditions stays out of the history, so the reference model alone
+        // judges it. Its values have no streams, or they would be the unseen causes of conflicts in the history.
+        boolean isRecorded = key == null || random.chance(0.8);
+        List<AtomicAppend.Value> values = new ArrayList<>();
+        List<Write.Value> recorded = new ArrayList<>();
+        for (int left = random.chance(0.8) ? random.between(0, 3) : random.between(1, VALUES_MAX); left > 0; left--) {
+            String id = writes.newId();
+            Labels labels = new Labels(isRecorded ? someStreams(0) : List.of(),
+                    random.chance(0.2) ? Map.of("type", "t") : Map.of());
+            values.add(new AtomicAppend.Value(labels, isRecorded ? Payload.of(id, 0) : Bytes.ofUtf8(id)));
+            recorded.add(new Write.Value(id, labels.streams(), null));
+        }
+        List<String> read = new ArrayList<>(someStreams(0));
+        if (!values.isEmpty() && random.chance(0.6)) {
+            read.addAll(values.getFirst().labels().streams());
+        }
+        List<AtomicAppend.Condition> conditions =
+                read.stream().map(stream -> new AtomicAppend.Condition(stream, readUpTo(stream))).toList();
+        Writes.Append append = new Writes.Append(AtomicAppend.of(key != null, values, someMoves(), conditions), key,
+                random.chance(0.6) ? checker.logId() : LogId.UNKNOWN,
+                isRecorded && !values.isEmpty() ? new Write(recorded, recordOf(conditions), key, null) : null);
+        if (key != null) {
+            lastKeyed.add(append);
+            if (lastKeyed.size() > RETRIED) {
+                lastKeyed.removeFirst();
+            }
+        }
+        return append;
+    }
+
+    /** Returns conditions as the history knows them. */
+    static List<Write.Condition> recordOf(List<AtomicAppend.Condition> conditions) {
+        return conditions.stream().map(condition -> new Write.Condition(condition.stream(),
+                new io.synod.model.Place(condition.since().instance(), condition.since().index()))).toList();
+    }
+
+    private Place readUpTo(String stream) {
+        Place end = log.streams().endOf(stream);
+        return switch (random.between(0, 9)) {
+            case 0 -> end;
+            case 1, 2 -> end.isNowhere() ? end : new Place(end.instance(), end.index() + 1);
+            case 3, 4 -> new Place(Math.max(1, present().instance() - random.logBetween(1, BEHIND_MAX)), 0);
+            default -> present();
+        };
+    }
+
+    private List<AtomicAppend.Move> someMoves() {
+        List<AtomicAppend.Move> moves = new ArrayList<>();
+        for (int consumer = 0; consumer < CONSUMERS; consumer++) {
+            if (random.chance(0.15)) {
+                String name = "c" + consumer;
+                Place from = random.chance(0.9) ? log.streams().consumers().getOrDefault(name, Place.NOWHERE)
+                        : Place.NOWHERE;
+                moves.add(new AtomicAppend.Move(name, from, random.chance(0.9) ? present() : Place.NOWHERE));
+            }
+        }
+        return moves;
+    }
+
+    private Place present() {
+        return new Place(log.decided().watermark() + 1, 0);
+    }
+}

@@ -1,0 +1,116 @@
+package io.synod.simulation.call;
+
+import io.synod.client.ClientOutput;
+import io.synod.client.ValueKey;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.submission.AppendOutcome;
+import io.synod.submission.EncodedAppend;
+import io.synod.submission.LearnerAnswer;
+import io.synod.submission.SubmissionEffect;
+import io.synod.submission.SubmissionMachine;
+import io.synod.submission.Submissions;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the calls of applications to the {@link SubmissionMachine} of one lane of a running client, and carries out
+ * the machine's effects, as {@link Submissions} does with threads. The calls that arrive before a round are handed in
+ * together. A caller may be told its result before its call returns; otherwise it is told in a round of the host.
+ */
+public final class Calls {
+
+    /** The caller of an append. */
+    private record Appending(Consumer<AppendOutcome> outcome) {}
+
+    /** The caller of a clearance or a check. */
+    private record Asking(Runnable cleared, Consumer<LearnerAnswer.Conclusive> answered) {}
+
+    private final ClientHost host;
+    private final WatchedLane lane;
+    private final SubmissionMachine machine;
+    private final LearnerDesk learners;
+    private final ArrayDeque<LongConsumer> arrivals = new ArrayDeque<>();
+
+    Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerDesk learners) {
+        this.host = host;
+        this.lane = lane;
+        this.machine = machine;
+        this.learners = learners;
+    }
+
+    /** As {@link Submissions#submit(List, List, Submissions.Outcomes)}. */
+    public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes) {
+        List<ValueKey> valueKeys = keys == null ? null
+                : IntStream.range(0, keys.size()).mapToObj(i -> ValueKey.of(keys.get(i), values.get(i))).toList();
+        queue(nowNanos -> machine.submit(outcomes, values, valueKeys, nowNanos));
+    }
+
+    /** As {@link Submissions#submit(AtomicAppend, Bytes, LogId, Consumer)}. */
+    public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome) {
+        EncodedAppend encoded = EncodedAppend.of(append, key, log);
+        clear(encoded, () -> queue(nowNanos -> machine.append(new Appending(outcome), encoded, nowNanos)),
+                outcome::accept);
+    }
+
+    /** As {@link Submissions#requireStreams}. */
+    public void requireStreams(Runnable confirmed, Consumer<AppendOutcome.Impossible> impossible) {
+        clear(null, confirmed, impossible);
+    }
+
+    /** As {@link Submissions#check}. */
+    public void check(LogId log, AtomicAppend append, Consumer<LearnerAnswer.Conclusive> answer) {
+        queue(nowNanos -> machine.check(new Asking(() -> {}, answer), log, append, nowNanos));
+    }
+
+    private void clear(@Nullable EncodedAppend append, Runnable cleared, Consumer<AppendOutcome.Impossible> failed) {
+        if (machine.clearance().covers(append == null ? LogId.UNKNOWN : append.log(), host.presentLog(),
+                host.nowNanos())) {
+            cleared.run();
+        } else {
+            Asking caller = new Asking(cleared, answer -> failed.accept(((LearnerAnswer.Denied) answer).outcome()));
+            queue(nowNanos -> machine.clear(caller, append, nowNanos));
+        }
+    }
+
+    private void queue(LongConsumer input) {
+        arrivals.add(input);
+        if (arrivals.size() == 1) {
+            host.after(0, this::takeAll);
+        }
+    }
+
+    private void takeAll() {
+        long nowNanos = host.nowNanos();
+        while (!arrivals.isEmpty()) {
+            arrivals.remove().accept(nowNanos);
+        }
+        machine.flush(nowNanos);
+        runEffects();
+    }
+
+    void output(ClientOutput output) {
+        lane.output(output);
+        machine.onOutput(output, host.nowNanos());
+        runEffects();
+    }
+
+    private void runEffects() {
+        for (SubmissionEffect effect = machine.nextEffect(); effect != null; effect = machine.nextEffect()) {
+            switch (effect) {
+                case SubmissionEffect.ValuesEnded ended ->
+                        ((Submissions.Outcomes) ended.caller()).accept(ended.first(), ended.count(), ended.outcome());
+                case SubmissionEffect.AppendEnded ended -> ((Appending) ended.caller()).outcome.accept(ended.outcome());
+                case SubmissionEffect.Cleared cleared -> ((Asking) cleared.caller()).cleared.run();
+                case SubmissionEffect.Answered ended -> ((Asking) ended.caller()).answered.accept(ended.answer());
+                case SubmissionEffect.Ask question -> learners.ask(host.host(), question,
+                        answer -> queue(nowNanos -> machine.onAnswer(question.number(), answer, nowNanos)));
+            }
+        }
+    }
+}

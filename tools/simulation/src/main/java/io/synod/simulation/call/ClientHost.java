@@ -1,0 +1,135 @@
+package io.synod.simulation.call;
+
+import io.synod.client.Client;
+import io.synod.client.ClientOutput;
+import io.synod.model.History;
+import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
+import io.synod.role.Output;
+import io.synod.simulation.check.LogMirror;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.simulation.world.EventQueue;
+import io.synod.simulation.world.Host;
+import io.synod.submission.ClientLane;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The host of a client as its applications see it, through all its lives. */
+public final class ClientHost {
+
+    /**
+     * What all clients' hosts of a run share.
+     *
+     * @param deadlineNanos for how long the conditions of a refused append are brought up to date
+     */
+    public record Shared(EventQueue events, History history, LogMirror log, LearnerDesk learners,
+            CallMachines machines, long deadlineNanos) {}
+
+    private final Host host;
+    private final Shared shared;
+    private final SeededRandom random;
+    private final List<Application> applications = new ArrayList<>();
+    private final List<Calls> lanes = new ArrayList<>();
+    private @Nullable Client client;
+    /** How often the host has gone down. */
+    private int ends;
+
+    public ClientHost(Host host, Shared shared, SeededRandom random) {
+        this.host = host;
+        this.shared = shared;
+        this.random = random;
+    }
+
+    /** Adds an application, before the host starts for the first time. */
+    public void add(Application application) {
+        applications.add(application);
+    }
+
+    public List<Application> applications() {
+        return applications;
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public History history() {
+        return shared.history;
+    }
+
+    /** The client of the present life; the host must be up or starting. */
+    public Client client() {
+        return Objects.requireNonNull(client, "the host is down");
+    }
+
+    /** The way to a lane of the present life's client. Production uses only lane 0. */
+    public Calls calls(int lane) {
+        return lanes.get(lane);
+    }
+
+    /** The log that the node is in, which must be up. */
+    public LogId presentLog() {
+        return host.node().memberships().logId();
+    }
+
+    /** The ids of the learners that the node knows, which must be up. */
+    public List<Integer> learners() {
+        return host.node().memberships().newest().layout().learnerNodes().stream().map(NodeId::id).toList();
+    }
+
+    /** The time as the host's own clock shows it. */
+    public long nowNanos() {
+        return host.localNanos();
+    }
+
+    /** Runs a task after a delay, in a round of the present life. A host that hangs runs the task when it wakes. */
+    public void after(long nanos, Runnable task) {
+        int life = ends;
+        shared.events.after(nanos, () -> {
+            if (ends == life && host.isUp()) {
+                host.execute((_, _) -> task.run());
+            }
+        });
+    }
+
+    /** A life begins with this client. */
+    public void started(Client started) {
+        client = started;
+        for (int number = 0; number < started.lanes(); number++) {
+            WatchedLane lane = new WatchedLane(ClientLane.of(started, number), host.id(), shared.log);
+            lanes.add(new Calls(this, lane,
+                    shared.machines.submissions(lane, shared.deadlineNanos, this::presentLog,
+                            () -> learners().stream().map(shared.learners::named).toList(), random),
+                    shared.learners));
+        }
+        applications.forEach(Application::started);
+    }
+
+    /** The host has crashed or stopped. */
+    public void down() {
+        ends++;
+        client = null;
+        lanes.clear();
+        applications.forEach(Application::down);
+    }
+
+    /** The client hands out something. */
+    public void output(Output output) {
+        if (output instanceof ClientOutput own) {
+            lanes.get(laneOf(own)).output(own);
+        }
+        applications.forEach(application -> application.output(output));
+    }
+
+    private static int laneOf(ClientOutput output) {
+        return switch (output) {
+            case ClientOutput.Decided decided -> decided.lane();
+            case ClientOutput.Refused refused -> refused.lane();
+            case ClientOutput.Unknown unknown -> unknown.lane();
+            case ClientOutput.SessionOpened opened -> opened.lane();
+            case ClientOutput.SessionLost lost -> lost.lane();
+        };
+    }
+}

@@ -1,0 +1,147 @@
+package io.synod.simulation.call;
+
+import io.synod.model.History;
+import io.synod.model.Place;
+import io.synod.model.Write;
+import io.synod.model.WriteCall;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.simulation.check.Checks;
+import io.synod.simulation.check.LogMirror;
+import io.synod.simulation.world.ClusterListener;
+import io.synod.submission.AppendOutcome;
+import io.synod.submission.ValueOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Submits what the applications of a run write, and records the calls and their outcomes in the history. */
+public final class Writes implements ClusterListener {
+
+    /** A value as it is submitted, and as the history knows it. */
+    public record Value(Bytes bytes, Write write) {}
+
+    /**
+     * An append as it is submitted, and as the history knows it.
+     *
+     * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} if the caller names none
+     * @param write null for an append without values, which the history cannot see
+     */
+    public record Append(AtomicAppend append, @Nullable String key, LogId log, @Nullable Write write) {}
+
+    private record KeyedCall(String key, WriteCall call) {}
+
+    private final History history;
+    private final LogMirror log;
+    private final Checks checks;
+    private final List<KeyedCall> keyedCalls = new ArrayList<>();
+    private final Map<LogId, Continuation> continuations = new HashMap<>();
+    private long lastId;
+
+    public Writes(History history, LogMirror log, Checks checks) {
+        this.history = history;
+        this.log = log;
+        this.checks = checks;
+    }
+
+    /** Returns an id that no other value and no key of the run has. */
+    String newId() {
+        return Long.toString(++lastId);
+    }
+
+    @Override
+    public void logBegan(LogId begun, @Nullable Continuation continued) {
+        if (continued != null) {
+            continuations.put(begun, continued);
+        }
+    }
+
+    /**
+     * Submits values in one call. Either all of them have a key, or none has.
+     *
+     * @param then takes the outcome of each value
+     */
+    public void submit(Calls calls, String caller, List<Value> values, Consumer<ValueOutcome> then) {
+        List<WriteCall> begun = values.stream().map(value -> begin(caller, value.write)).toList();
+        List<Bytes> keys = values.getFirst().write.key() == null ? null
+                : values.stream().map(value -> Bytes.ofUtf8(Objects.requireNonNull(value.write.key()))).toList();
+        calls.submit(values.stream().map(Value::bytes).toList(), keys, (first, count, outcome) -> {
+            for (int i = 0; i < count; i++) {
+                end(begun.get(first + i), outcome.further(i));
+                then.accept(outcome.further(i));
+            }
+        });
+    }
+
+    /** Submits an append. */
+    public void append(Calls calls, String caller, Append append, Consumer<AppendOutcome> then) {
+        WriteCall call = append.write == null ? null : begin(caller, append.write);
+        calls.append(append.append, append.key == null ? null : Bytes.ofUtf8(append.key), append.log, outcome -> {
+            if (call != null) {
+                end(call, outcome);
+            }
+            // An append under a key may be answered with the place of another one, whose positions differ.
+            if (append.key == null && outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided decided)) {
+                checkPositions(append, decided);
+            }
+            then.accept(outcome);
+        });
+    }
+
+    private WriteCall begin(String caller, Write write) {
+        WriteCall call = history.write(caller, write);
+        if (write.key() != null) {
+            keyedCalls.add(new KeyedCall(write.key(), call));
+        }
+        return call;
+    }
+
+    private static void end(WriteCall call, ValueOutcome outcome) {
+        switch (outcome) {
+            case ValueOutcome.Decided(LogId in, long instance, int index) ->
+                    call.acknowledged(in.toString(), new Place(instance, index < 0 ? Place.INDEX_UNKNOWN : index));
+            case ValueOutcome.Refused _ -> call.refused();
+            case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> {}
+        }
+    }
+
+    private static void end(WriteCall call, AppendOutcome outcome) {
+        switch (outcome) {
+            case AppendOutcome.Submitted submitted -> end(call, submitted.outcome());
+            case AppendOutcome.Conflicting conflicting
+                    when conflicting.conflicts().stream().anyMatch(conflict -> !conflict.isOfConsumer()) ->
+                    call.conflicted();
+            case AppendOutcome.Conflicting _, AppendOutcome.Impossible _ -> call.refused();
+        }
+    }
+
+    /** A log takes positions of another log only if it has taken over everything before them. */
+    private void checkPositions(Append append, ValueOutcome.Decided decided) {
+        if (!append.log.isKnown() || append.log.equals(decided.log())) {
+            return;
+        }
+        Continuation continued = continuations.get(decided.log());
+        long inherited = continued == null ? 0 : continued.lastOf(append.log);
+        for (var position : append.append.positions()) {
+            checks.that(position.instance() <= inherited + (position.index() == 0 ? 1 : 0), "T11",
+                    "%s has taken an append with the position %s of log %s, of which it took over %d instances",
+                    decided, position, append.log, inherited);
+        }
+    }
+
+    /** Tells the history which keys the log had forgotten, as its limits allow, when they were used again. */
+    public void finish() {
+        for (KeyedCall keyed : keyedCalls) {
+            Bytes key = Bytes.ofUtf8(keyed.key);
+            if (log.submitted().isReused(key) || log.appends().isReused(key)) {
+                keyed.call.keyMayBeForgotten();
+            }
+        }
+    }
+}
