@@ -1,6 +1,7 @@
 package io.synod.retention;
 
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
@@ -72,6 +73,18 @@ public final class CheckpointCatalog<C> {
         return List.copyOf(newest.values());
     }
 
+    /**
+     * Returns the checkpoints that belong in a backup. These are the newest checkpoint of each name, and the earlier
+     * checkpoints from which objects begin if the backup is restored only in part.
+     *
+     * @param first the first instance of the log in the backup
+     */
+    public List<Entry<C>> forBackup(LogId log, long first) {
+        List<Entry<C>> newest = newestOfEach(log);
+        return all(log).stream().filter(entry -> newest.contains(entry) || entry.name.startsWith(ObjectLayout.SKIPS)
+                || entry.name.startsWith(ObjectLayout.SNAPSHOTS) && entry.instance + 1 >= first).toList();
+    }
+
     private boolean isValid(Entry<C> entry, LogId log) {
         // A learner has the former log's id until acceptors name the new log, so that id alone proves nothing.
         return continuation != null && continuation.ends(entry.log)
@@ -95,6 +108,12 @@ public final class CheckpointCatalog<C> {
                     + " checkpoints are kept, and that many newer ones exist";
         }
         return null;
+    }
+
+    /** Removes a checkpoint that cannot be read, so that it is no longer offered and can be fetched again. */
+    public CheckpointCatalog<C> without(String name, long instance) {
+        return new CheckpointCatalog<>(kept, continuation,
+                entries.stream().filter(entry -> entry.instance != instance || !entry.name.equals(name)).toList());
     }
 
     /** Adds a checkpoint for which there is no {@link #refusal}. */

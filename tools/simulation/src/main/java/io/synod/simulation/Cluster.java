@@ -117,11 +117,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         int learners = layout.learners() + options.members().spareLearners();
         this.checker = new ClusterChecker(layout, settings.quorums(), options.members().spares(), learners,
                 settings.trimMin(), checks);
-        SeededRandom learnerRandom = random.fork("learner-stores");
-        this.learnerStores = new LearnerStores(events, learnerRandom, checker, learners,
-                settings.learnerMemory(), options.learnerFaults().wrongShare(), faults,
-                made -> new VirtualDisk(events, options.disk(), learnerRandom.fork("disk " + made), faults, false),
-                this::runningLearner);
+        this.learnerStores = new LearnerStores(options, roles, events, random.fork("learner-stores"), checker, checks,
+                faults, trace, this::connects);
         this.acceptorStores =
                 new AcceptorStores(checker, faults, layout.acceptors(), options.members().spares(),
                         options.faults().forgetfulMax());
@@ -277,6 +274,9 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         hostsByName.put(name, host.index());
         HostedRoles roles = newRoles(host, incarnation, own);
         hostedRoles.set(host.index(), roles);
+        if (roles.learner() != null) {
+            learnerStores.serve(host, roles.learner(), continuationOf(host));
+        }
         List<Role> watched = new ArrayList<>();
         for (Role role : roles.all()) {
             watched.add(new WatchedRole(role, name, roleFactory.trims(), checker));
@@ -305,8 +305,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
                 ? acceptorStores.start(host.id(), fresh)
                 : AcceptorRecovery.empty(fresh);
         LearnerRecovery learner = host.type().hosts(RoleType.LEARNER)
-                ? learnerStores.start(host.id(), new StorageId(1, own.nextLong()),
-                        !Objects.equals(continuationOf(host), roleFactory.continuation()))
+                ? learnerStores.start(host.id(), new StorageId(1, own.nextLong()), continuationOf(host))
                 : LearnerRecovery.empty(StorageId.UNKNOWN);
         HostedRoles made = roleFactory.configured(host.type(), host.id(), incarnation, acceptor, learner, own);
         if (made.acceptor() != null) {
@@ -406,7 +405,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         trace.record("another log continues " + former);
         faults.recoveries++;
         acceptorStores.emptyAll();
-        learnerStores.continueAfter(last);
+        learnerStores.continueWith(former);
         checker.continueAfter(last);
         roleFactory.continueWith(former, checker.log().levelReached());
         listeners.forEach(listener -> listener.logEnded(former));
@@ -418,15 +417,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         }
     }
 
-    /** The learner of an id that runs now; null if it is down. */
-    private @Nullable Learner runningLearner(int id) {
-        for (HostedRoles roles : hostedRoles) {
-            Learner learner = roles.learner();
-            if (learner != null && learner.id() == id) {
-                return learner;
-            }
-        }
-        return null;
+    private boolean connects(Host from, Host to) {
+        return network.isOpen(from.index(), to.index());
     }
 
     @Override
@@ -654,10 +646,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             if (output instanceof ReadPoint point) {
                 readers.served(host.id(), point);
             }
-            Learner learner = hostedRoles.get(host.index()).learner();
-            if (learner != null) {
-                learnerStores.output(host, learner, fromLearner);
-            }
+            learnerStores.output(host.id(), fromLearner);
         }
         listeners.forEach(listener -> listener.output(host, output));
     }

@@ -1,328 +1,128 @@
 package io.synod.simulation;
 
-import io.synod.learner.Delivered;
 import io.synod.learner.Learner;
-import io.synod.learner.LearnerNotice;
 import io.synod.learner.LearnerOutput;
 import io.synod.learner.LearnerRecovery;
-import io.synod.learner.LearnerRestored;
-import io.synod.learner.LearnerSnapshot;
-import io.synod.learner.StoreDamage;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
-import io.synod.role.Effects;
-import io.synod.role.Output;
+import io.synod.protocol.membership.Continuation;
+import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.learner.Backup;
+import io.synod.simulation.learner.KeepingCheck;
+import io.synod.simulation.learner.LearnerDisk;
+import io.synod.simulation.learner.LearnerHttp;
+import io.synod.simulation.learner.LearnerService;
+import io.synod.simulation.learner.Surroundings;
+import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Trace;
 import io.synod.simulation.world.VirtualDisk;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.IntFunction;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What learners store, and how one takes it over from another. What a learner delivers becomes durable in groups, one
- * after the other, as in its service. A crash leaves a prefix; a learner in memory loses everything. What became
- * durable may turn out to be damaged.
+ * The data directories of all learners, and what faults and operators do to them. Each life of a learner gets a
+ * {@link LearnerService} on its directory. A learner in memory begins each life with an empty one.
  */
 final class LearnerStores {
 
-    /** Finds the running learner of an id; null if it is down. */
-    @FunctionalInterface
-    interface RunningLearners {
-        @Nullable
-        Learner learner(int id);
-    }
+    private static final int OTHER_LOG_INSTANCES_MAX = 200;
 
-    private static final int PACE_NANOS_MAX = 50_000_000;
-    private static final long TRANSFER_NANOS_MAX = 200_000_000;
-    private static final int PART_INSTANCES_MAX = 100;
-
-    private final class Store {
-        private final StorageId storageId;
-        private final VirtualDisk disk;
-        private final TreeMap<Long, Bytes> log = new TreeMap<>();
-        private LogId logId = LogId.UNKNOWN;
-        private long through;
-        private @Nullable LearnerSnapshot snapshot;
-        private final Set<Long> damaged = new TreeSet<>();
-        /** Nothing more becomes durable, and no later start reads it. */
-        private boolean failed;
-        private @Nullable StoreDamage damage;
-        private final List<LearnerOutput> pending = new ArrayList<>();
-        private boolean committing;
-
-        Store(StorageId storageId, VirtualDisk disk) {
-            this.storageId = storageId;
-            this.disk = disk;
-        }
-
-        /** Returns what the learner starts with; {@code fresh} is its new storage id if the store is damaged. */
-        LearnerRecovery recovery(StorageId fresh) {
-            return new LearnerRecovery(damage == null ? storageId : fresh, logId, snapshot,
-                    List.copyOf(replayed().values()), damage, null);
-        }
-
-        private NavigableMap<Long, Bytes> replayed() {
-            return log.tailMap(snapshot == null ? 0 : snapshot.instance(), false);
-        }
-
-        /** Whether a start can read all that it needs. */
-        boolean starts() {
-            return !failed && damaged.stream().noneMatch(replayed()::containsKey);
-        }
-
-        void damage(long instance) {
-            damaged.add(instance);
-            damage = damage == null ? new StoreDamage(instance, instance, "a bit flipped") : damage.with(instance);
-        }
-
-        /** Whether a learner that needs an instance next can get it here, or a snapshot that covers it. */
-        boolean gives(long instance) {
-            return through >= instance && (hasSound(instance) || snapshotFor(instance) != null || damage == null);
-        }
-
-        boolean hasSound(long instance) {
-            return log.containsKey(instance) && !damaged.contains(instance);
-        }
-
-        /** The newest snapshot, if it covers an instance and nothing after it is known to be damaged. */
-        @Nullable
-        LearnerSnapshot snapshotFor(long next) {
-            boolean covers = snapshot != null && next <= snapshot.instance()
-                    && (damage == null || snapshot.instance() >= damage.last());
-            return covers ? snapshot : null;
-        }
-
-        void makeDurable(int learner, List<LearnerOutput> group) {
-            if (failed) {
-                return;
-            }
-            for (LearnerOutput output : group) {
-                switch (output) {
-                    case Delivered delivered -> {
-                        through = delivered.instance();
-                        log.put(through, delivered.batch());
-                    }
-                    case LearnerSnapshot taken -> {
-                        snapshot = taken;
-                        if (random.chance(0.5)) {
-                            log.headMap(taken.instance() - random.between(0, 2 * PART_INSTANCES_MAX), true).clear();
-                        }
-                    }
-                    case LearnerRestored(LearnerSnapshot taken) -> {
-                        snapshot = taken;
-                        through = taken.instance();
-                        log.clear();
-                    }
-                    default -> throw new IllegalStateException("no learner stores " + output);
-                }
-            }
-            checker.learnerStored(learner, through);
-        }
-    }
-
-    private final EventQueue events;
     private final SeededRandom random;
     private final ClusterChecker checker;
-    private final IntFunction<VirtualDisk> disks;
-    private final RunningLearners running;
+    private final Surroundings around;
     private final boolean memory;
-    private final double wrongShare;
-    private final FaultCounters faults;
-    private final @Nullable Store[] stores;
-    /** The stores of learners that run on one of another log. */
-    private final @Nullable Store[] lent;
+    private final @Nullable LearnerDisk[] disks;
+    /** The directories of learners that run on one of another log. */
+    private final @Nullable LearnerDisk[] lent;
+    /** The service of each learner's present or last life. */
+    private final @Nullable LearnerService[] services;
+    /** What the present log takes over from former logs; null for nothing. */
+    private @Nullable Continuation continuation;
     private int made;
 
-    /**
-     * @param memory whether learners lose everything when they go down
-     * @param wrongShare how often, of 1, a learner gives another a wrong batch, where that can be noticed
-     * @param disks makes the disk of a store, by the number of stores made before
-     */
-    LearnerStores(EventQueue events, SeededRandom random, ClusterChecker checker, int learners, boolean memory,
-            double wrongShare, FaultCounters faults, IntFunction<VirtualDisk> disks, RunningLearners running) {
-        this.events = events;
+    /** @param connects whether the link from one host to another is open */
+    LearnerStores(Options options, Roles roles, EventQueue events, SeededRandom random, ClusterChecker checker,
+            Checks checks, FaultCounters faults, Trace trace, BiPredicate<Host, Host> connects) {
+        int learners = options.cluster().layout().learners() + options.members().spareLearners();
         this.random = random;
         this.checker = checker;
-        this.memory = memory;
-        this.disks = disks;
-        this.running = running;
-        this.wrongShare = wrongShare;
-        this.faults = faults;
-        this.stores = new Store[learners];
-        this.lent = new Store[learners];
+        this.around = new Surroundings(options, roles, events,
+                new LearnerHttp(events, options.network(), random.fork("http"), connects), checker,
+                new KeepingCheck(checker, checks), faults, trace);
+        this.memory = options.cluster().learnerMemory();
+        this.disks = new LearnerDisk[learners];
+        this.lent = new LearnerDisk[learners];
+        this.services = new LearnerService[learners];
+    }
+
+    /** Carries the calls to the learners. */
+    LearnerHttp http() {
+        return around.http();
+    }
+
+    private VirtualDisk newDevice() {
+        return new VirtualDisk(around.events(), around.options().disk(), random.fork("disk " + made++),
+                around.faults(), false);
     }
 
     /**
      * Returns what a learner starts with. A store that refuses the start is replaced by an empty one.
      *
-     * @param misconfigured whether it is told to take over something else than the log does, so that it must deliver
-     *     nothing
+     * @param configured what the learner is told to take over. If the log takes over something else, the learner must
+     *     deliver nothing
      */
-    LearnerRecovery start(int learner, StorageId fresh, boolean misconfigured) {
-        Store store = stores[learner];
-        if (memory || store == null || !store.starts()) {
-            store = new Store(fresh, disks.apply(made++));
-            stores[learner] = store;
+    LearnerRecovery start(int learner, StorageId fresh, @Nullable Continuation configured) {
+        LearnerDisk disk = disks[learner];
+        if (memory || disk == null || !disk.open(configured)) {
+            disk = new LearnerDisk(fresh, newDevice());
+            disks[learner] = disk;
         }
-        if (misconfigured || lent[learner] != null || checker.isLost(store.logId)) {
-            checker.learnerStartedElsewhere(learner, store.through);
-            return store.recovery(fresh);
+        LearnerRecovery recovery = disk.recovery(fresh, configured);
+        if (!Objects.equals(configured, continuation) || lent[learner] != null || checker.isLost(recovery.logId())) {
+            checker.learnerStartedElsewhere(learner, disk.last());
+            return recovery;
         }
-        checker.learnerStarted(learner, store.through, !memory);
-        if (store.damage != null) {
-            checker.learnerDamaged(learner, store.damage.first());
+        checker.learnerStarted(learner, disk.last(), !memory);
+        if (recovery.damage() != null) {
+            checker.learnerDamaged(learner, recovery.damage().first());
         }
-        return store.recovery(fresh);
+        return recovery;
+    }
+
+    /** A learner that was made from {@link #start} is about to run on a host. */
+    void serve(Host host, Learner learner, @Nullable Continuation configured) {
+        LearnerService service = new LearnerService(around, host, learner, Objects.requireNonNull(disks[host.id()]),
+                configured, random.fork(host + " life " + host.starts()));
+        services[host.id()] = service;
+        service.start();
+    }
+
+    private LearnerService service(int learner) {
+        return Objects.requireNonNull(services[learner]);
     }
 
     /** A learner hands an output to its service. */
-    void output(Host host, Learner learner, LearnerOutput output) {
-        Store store = stores[host.id()];
-        if (output instanceof LearnerNotice.PeerNeeded) {
-            transfer(host, learner);
-        }
-        boolean kept =
-                output instanceof Delivered || output instanceof LearnerSnapshot || output instanceof LearnerRestored;
-        if (store == null || !kept) {
-            return;
-        }
-        store.logId = learner.logId();
-        if (memory) {
-            store.makeDurable(host.id(), List.of(output));
-            return;
-        }
-        store.pending.add(output);
-        if (!store.committing) {
-            commit(host, learner, store);
-        }
-    }
-
-    private void commit(Host host, Learner learner, Store store) {
-        store.committing = true;
-        unlessDown(host, random.between(0, PACE_NANOS_MAX), () -> {
-            int group = store.pending.size();
-            unlessDown(host, store.disk.commitNanos(), () -> committed(host, learner, store, group));
-        });
-    }
-
-    /** Runs an action after a delay, unless the host goes down before. */
-    private void unlessDown(Host host, long nanos, Runnable action) {
-        long start = host.starts();
-        events.after(nanos, () -> {
-            if (host.isUp() && host.starts() == start) {
-                action.run();
-            }
-        });
-    }
-
-    private void committed(Host host, Learner learner, Store store, int group) {
-        List<LearnerOutput> durable = store.pending.subList(0, group);
-        store.makeDurable(host.id(), List.copyOf(durable));
-        durable.clear();
-        long through = store.through;
-        host.execute((_, _) -> learner.stored(through));
-        store.committing = false;
-        if (!store.pending.isEmpty()) {
-            commit(host, learner, store);
-        }
-    }
-
-    /**
-     * After a delay a part of what some other learner stores arrives, or nothing; repeats for as long as it is needed.
-     */
-    private void transfer(Host host, Learner learner) {
-        unlessDown(host, random.between(1, TRANSFER_NANOS_MAX), () -> {
-            int peer = random.between(0, stores.length - 1);
-            Store store = stores[peer];
-            Learner giver = running.learner(peer);
-            if (peer != host.id() && store != null && giver != null) {
-                host.execute((nowNanos, effects) -> {
-                    int before = effects.outputs().size();
-                    give(store, giver.logId(), learner, nowNanos, effects);
-                    for (Output output : effects.outputs().subList(before, effects.outputs().size())) {
-                        if (output instanceof LearnerRestored(LearnerSnapshot taken)) {
-                            checker.recorded(host.id(), taken.instance());
-                        } else if (output instanceof Delivered delivered) {
-                            checker.recorded(host.id(), delivered.instance());
-                        }
-                    }
-                });
-            }
-            host.execute((_, _) -> {
-                if (learner.progress().needsPeer()) {
-                    transfer(host, learner);
-                }
-            });
-        });
-    }
-
-    /** @param logId the log that the other learner is of now, which may continue that of its store */
-    private void give(Store store, LogId logId, Learner learner, long nowNanos, Effects effects) {
-        long next = learner.progress().next();
-        LearnerSnapshot snapshot = store.snapshotFor(next);
-        if (!store.hasSound(next) && snapshot != null) {
-            LearnerSnapshot offered = new LearnerSnapshot(snapshot.instance(), logId, snapshot.state());
-            learner.restore(offered, learner.read(offered), effects);
-            return;
-        }
-        List<Bytes> part = new ArrayList<>();
-        int length = random.between(1, PART_INSTANCES_MAX);
-        for (Bytes batch : store.log.tailMap(next, true).values()) {
-            if (!store.hasSound(next + part.size()) || part.size() == length) {
-                break;
-            }
-            part.add(batch);
-        }
-        if (random.chance(wrongShare)) {
-            spoil(part, next, learner);
-        }
-        learner.learn(logId, next, part, nowNanos, effects);
-    }
-
-    /** Replaces the first batch of which acceptors have shown the learner what was decided. */
-    private void spoil(List<Bytes> part, long first, Learner learner) {
-        for (int i = 0; i < part.size(); i++) {
-            if (learner.knowsDecision(first + i)) {
-                faults.wrongBatches++;
-                part.set(i, part.get(i).isEmpty() ? Bytes.ofUtf8("wrong") : Bytes.EMPTY);
-                return;
-            }
-        }
+    void output(int learner, LearnerOutput output) {
+        service(learner).accept(output);
     }
 
     /** The host of a learner has crashed. */
     void crashed(int learner) {
-        Store store = stores[learner];
-        if (store != null && !memory) {
-            store.makeDurable(learner, store.disk.torn(store.pending));
-            end(store);
-        }
+        service(learner).end(false);
     }
 
     /** The host of a learner was stopped in good order. */
     void stopped(int learner) {
-        Store store = stores[learner];
-        if (store != null && !memory) {
-            store.makeDurable(learner, store.pending);
-            end(store);
-        }
-    }
-
-    private static void end(Store store) {
-        store.pending.clear();
-        store.committing = false;
+        service(learner).end(true);
     }
 
     /**
@@ -333,26 +133,24 @@ final class LearnerStores {
      */
     void damage(Host host, Learner learner, LongConsumer found) {
         host.execute((_, _) -> {
-            Store store = stores[host.id()];
-            if (memory || store == null || store.log.isEmpty() || lent[host.id()] != null
-                    || isAnotherDamaged(host.id())) {
+            LearnerDisk disk = disks[host.id()];
+            if (disk == null || disk.last() < disk.first() || lent[host.id()] != null || isAnotherDamaged(host.id())) {
                 return;
             }
-            long instance = random.between(store.log.firstKey(), store.log.lastKey());
+            long instance = random.between(disk.first(), disk.last());
             found.accept(instance);
-            store.damage(instance);
             checker.learnerDamaged(host.id(), instance);
-            learner.storeDamaged(Objects.requireNonNull(store.damage), random.nextLong());
+            learner.storeDamaged(disk.damage(instance), random.nextLong());
         });
     }
 
     /** Lets the store of a running learner fail, if all others are well; returns whether it does. */
     boolean fail(Host host, Learner learner) {
-        Store store = stores[host.id()];
-        if (memory || store == null || !areAllWell()) {
+        LearnerDisk disk = disks[host.id()];
+        if (memory || disk == null || !areAllWell()) {
             return false;
         }
-        store.failed = true;
+        disk.fail();
         host.execute((_, effects) -> {
             checker.learnerFailed(host.id());
             checker.learnerBlocked(host.id(), learner.delivered());
@@ -363,41 +161,32 @@ final class LearnerStores {
 
     /** A learner that is down gets the store of another log. */
     void exchange(int learner) {
-        lent[learner] = stores[learner];
-        Store other = new Store(new StorageId(1, random.nextLong()), disks.apply(made++));
-        other.logId = new LogId(random.nextLong() | 1);
-        other.through = random.between(1, 2 * PART_INSTANCES_MAX);
-        for (long instance = 1; instance <= other.through; instance++) {
-            other.log.put(instance, Bytes.EMPTY);
-        }
-        stores[learner] = other;
+        lent[learner] = disks[learner];
+        LearnerDisk other = new LearnerDisk(new StorageId(1, random.nextLong()), newDevice());
+        other.fillWith(new LogId(random.nextLong() | 1), random.between(1, OTHER_LOG_INSTANCES_MAX));
+        disks[learner] = other;
     }
 
     /** A learner that is down gets its own store back, unless what it had was destroyed meanwhile. */
     void giveBack(int learner) {
         if (lent[learner] != null) {
-            stores[learner] = lent[learner];
+            disks[learner] = lent[learner];
             lent[learner] = null;
         }
     }
 
     boolean areAllWell() {
-        return isWell(0) && !isAnotherDamaged(0);
+        return IntStream.range(0, disks.length).allMatch(this::isWell);
     }
 
     private boolean isAnotherDamaged(int learner) {
-        for (int other = 0; other < stores.length; other++) {
-            if (other != learner && !isWell(other)) {
-                return true;
-            }
-        }
-        return false;
+        return IntStream.range(0, disks.length).anyMatch(other -> other != learner && !isWell(other));
     }
 
     /** Whether a learner runs on its own store, and that has not failed and is not known to be damaged. */
     boolean isWell(int learner) {
-        Store store = stores[learner];
-        return lent[learner] == null && (store == null || store.damage == null && !store.failed);
+        LearnerDisk disk = disks[learner];
+        return lent[learner] == null && (disk == null || disk.damage() == null && !disk.hasFailed());
     }
 
     /**
@@ -411,67 +200,84 @@ final class LearnerStores {
         }
     }
 
-    /** A learner that is down loses its store. */
+    /** A learner that is down loses its store and its checkpoints. */
     void wipe(int learner) {
-        stores[learner] = null;
+        disks[learner] = null;
         lent[learner] = null;
     }
 
-    /** The last instance that is durable at a learner. */
+    /** The log in which a learner delivered its last durable instance; unknown if there is no such instance. */
+    LogId logOf(int learner) {
+        LearnerDisk disk = disks[learner];
+        return disk == null ? LogId.UNKNOWN : disk.logId();
+    }
+
+    /** The last instance that is durable at a learner, without those of a former log that were not taken over. */
     long held(int learner) {
-        Store store = stores[learner];
-        return store == null ? 0 : store.through;
+        LearnerDisk disk = disks[learner];
+        if (disk == null || continuation == null || !continuation.ends(disk.logId())) {
+            return disk == null ? 0 : disk.last();
+        }
+        long last = Math.min(disk.last(), continuation.lastOf(disk.logId()));
+        return last < disk.earliest() ? 0 : last;
+    }
+
+    /** Takes a backup of a learner that has {@linkplain #held stored something}. */
+    Backup backup(int learner) {
+        return new Backup(Objects.requireNonNull(disks[learner]), continuation);
+    }
+
+    /** A learner that is down gets the contents of a backup. */
+    void restore(int learner, Backup backup) {
+        wipe(learner);
+        disks[learner] = backup.restore(newDevice());
     }
 
     /**
-     * All learners but one, which are down, lose their stores. Returns an instance at which a backup of that one may
-     * end.
+     * All learners are down and lose their stores, and one gets its backup. Returns an instance at which that backup
+     * may end.
      */
     long keepOnlyBackupOf(int learner) {
-        for (int other = 0; other < stores.length; other++) {
-            if (other != learner) {
-                wipe(other);
-            }
-        }
-        Store store = Objects.requireNonNull(stores[learner]);
-        return random.between(store.snapshot == null ? 1 : store.snapshot.instance(), store.through);
+        Backup backup = backup(learner);
+        IntStream.range(0, disks.length).forEach(this::wipe);
+        restore(learner, backup);
+        return random.between(backup.earliest(), held(learner));
     }
 
-    /** Another log continues after an instance: learners, which are down, keep what they have up to there. */
-    void continueAfter(long last) {
-        for (int learner = 0; learner < stores.length; learner++) {
-            Store store = stores[learner];
-            if (store != null && store.snapshot != null && store.snapshot.instance() > last) {
-                wipe(learner);
-            } else if (store != null) {
-                store.log.tailMap(last, false).clear();
-                store.through = Math.min(store.through, last);
-                store.logId = LogId.UNKNOWN;
-            }
-        }
+    /** Another log continues the present one. A store is cut back when its learner starts in that log. */
+    void continueWith(Continuation next) {
+        continuation = next;
+    }
+
+    /** Whether another running learner of the same log has what a learner needs next, or a snapshot that covers it. */
+    boolean anyGives(Learner learner) {
+        return http().running().stream()
+                .anyMatch(peer -> service(learner.id()).knows(peer.learner().id())
+                        && peer.learner().logId().equals(learner.logId()) && peer.gives(learner.progress().next()));
     }
 
     /**
-     * Returns whether another learner of the same log that is up has what a learner needs next, or a snapshot that
-     * covers it.
+     * Whether a running member can give an object's state: from a checkpoint and the log after it, or from the whole
+     * log.
+     *
+     * @param name the name of the object's snapshots
      */
-    boolean anyGives(Learner learner) {
-        for (int peer = 0; peer < stores.length; peer++) {
-            Store store = stores[peer];
-            Learner giver = running.learner(peer);
-            if (peer != learner.id() && store != null && giver != null && giver.logId().equals(learner.logId())
-                    && store.gives(learner.progress().next())) {
-                return true;
-            }
-        }
-        return false;
+    boolean canRebuild(String name) {
+        return members().stream()
+                .anyMatch(member -> member.log().first() <= 1 || member.usableSnapshots().containsKey(name));
+    }
+
+    /** The running learners that belong to the cluster and its present log. */
+    private List<LearnerService> members() {
+        return http().running().stream().filter(service -> checker.memberLearners().contains(service.learner().id())
+                && service.log().logId().equals(checker.logId())).toList();
     }
 
     /** Ends all faults of the disks. */
     void heal() {
-        for (Store store : stores) {
-            if (store != null) {
-                store.disk.heal();
+        for (LearnerDisk disk : disks) {
+            if (disk != null) {
+                disk.heal();
             }
         }
     }

@@ -7,6 +7,7 @@ import io.synod.protocol.SessionLimits;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.DiskOptions;
 import io.synod.simulation.option.FaultOptions;
+import io.synod.simulation.option.KeepingOptions;
 import io.synod.simulation.option.LearnerFaultOptions;
 import io.synod.simulation.option.MemberOptions;
 import io.synod.simulation.option.Mix;
@@ -58,7 +59,7 @@ final class CalmOptions {
                 it.datagramBytesMax(), it.valueBytesMax(), it.heartbeatNanos(), it.sessionFloor(), it.sessionLimits(),
                 it.lanes(), it.clientWindow(), it.valuesPerInstanceMax(), it.inFlightMax(), it.storedInstancesMax(),
                 it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
-                it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed());
+                it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), it.keeping());
         return new Options(changes.seed(), changes.mix(), changes.faultyNanos(), cluster, changes.network(),
                 changes.disk(), changes.faults(), changes.learnerFaults(), changes.load(), changes.members());
     }
@@ -121,7 +122,8 @@ final class CalmOptions {
                 memory,
                 0,
                 snapshotInstances,
-                false);
+                false,
+                KeepingOptions.ALL);
         return new Options(
                 1,
                 Mix.BROAD,

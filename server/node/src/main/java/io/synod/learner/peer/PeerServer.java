@@ -1,8 +1,9 @@
 package io.synod.learner.peer;
 
+import io.synod.catchup.PeerOffers;
+import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
-import io.synod.learner.StoreDamage;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.Checkpoint;
@@ -13,7 +14,6 @@ import io.synod.learner.storage.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.entry.ObjectLayout;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -141,26 +141,14 @@ public final class PeerServer {
         }
     }
 
-    /**
-     * Lists the instances of the snapshots after which this learner has the log, the earliest first. No listed snapshot
-     * is later than a checkpoint from which an application restarts, so a learner that begins at any of them can give
-     * each application the log from that application's checkpoint on.
-     */
+    /** Lists the instances of the {@linkplain PeerOffers#snapshots snapshots} at which another learner may begin. */
     public void snapshots(PeerExchange exchange) throws IOException {
-        Optional<Long> beginning = beginnings().findFirst().map(Checkpoint::instance);
-        StoreDamage damage = store.damage();
-        Stream<Long> kept = store.snapshots().stream().filter(instance -> isFollowed(instance)
-                && instance < beginning.orElse(Long.MAX_VALUE) && (damage == null || instance > damage.last()));
-        list(Stream.concat(kept, beginning.stream()).map(String::valueOf), exchange);
+        list(offers().snapshots(store.snapshots()).stream().map(String::valueOf), exchange);
     }
 
-    /**
-     * Lists the newest checkpoint of each name, if this learner has the log after that checkpoint. A list of skipped
-     * commands needs no log, and is always listed.
-     */
+    /** Lists the {@linkplain PeerOffers#checkpoints checkpoints} that another learner may take. */
     public void checkpoints(PeerExchange exchange) throws IOException {
-        list(checkpoints.newestOfEach().stream()
-                .filter(one -> isFollowed(one.instance()) || one.name().startsWith(ObjectLayout.SKIPS))
+        list(offers().checkpoints().stream()
                 .map(one -> one.instance() + " " + URLEncoder.encode(one.name(), StandardCharsets.UTF_8)), exchange);
     }
 
@@ -181,8 +169,9 @@ public final class PeerServer {
         }
     }
 
-    private Stream<Checkpoint> beginnings() {
-        return checkpoints.newestOfEach().stream().filter(checkpoint -> isFollowed(checkpoint.instance()));
+    private PeerOffers offers() {
+        return new PeerOffers(log.first(), store.damage(),
+                checkpoints.newestOfEach().stream().map(one -> new Offer(one.instance(), one.name())).toList());
     }
 
     /** Writes the application's bytes of a checkpoint. */
@@ -213,22 +202,17 @@ public final class PeerServer {
      * on.
      */
     private @Nullable LearnerSnapshot beginning() throws IOException {
-        Optional<Checkpoint> checkpoint = beginnings().findFirst();
+        PeerOffers offers = offers();
+        Optional<Long> checkpoint = offers.beginning();
         if (checkpoint.isPresent()) {
-            return find(checkpoint.get().instance());
+            return find(checkpoint.get());
         }
         try {
             LearnerSnapshot snapshot = store.snapshotAtOrBelow(Long.MAX_VALUE);
-            return snapshot != null && isFollowed(snapshot.instance()) ? snapshot : null;
+            return snapshot != null && offers.isFollowed(snapshot.instance()) ? snapshot : null;
         } catch (RecordDamagedException e) {
             return null;
         }
-    }
-
-    /** Returns whether this learner can serve the log after an instance, as far as it knows. */
-    private boolean isFollowed(long instance) {
-        StoreDamage damage = store.damage();
-        return instance + 1 >= log.first() && (damage == null || instance >= damage.last());
     }
 
     private @Nullable LearnerSnapshot find(long instance) throws IOException {

@@ -35,6 +35,7 @@ import io.synod.simulation.random.SeededRandom;
  *     asks for it; 0 if nobody does
  * @param snapshotInstances after how many instances a learner takes a snapshot
  * @param sealed whether datagrams are sealed, with keys that are rotated
+ * @param keeping how much learners keep
  */
 public record ClusterOptions(
         ClusterLayout layout,
@@ -61,10 +62,19 @@ public record ClusterOptions(
         boolean learnerMemory,
         long excludeNanos,
         long snapshotInstances,
-        boolean sealed) {
+        boolean sealed,
+        KeepingOptions keeping) {
 
     public ClusterOptions {
         trimMin = Math.min(trimMin, trimQuorum);
+    }
+
+    /**
+     * How many of the newest instances a learner keeps in memory. A learner without a disk can serve its peers only if
+     * these reach back to a snapshot, as they do by default.
+     */
+    public long memoryInstances() {
+        return keeping.memoryInstances() + (learnerMemory ? 2 * snapshotInstances + 200 : 0);
     }
 
     static ClusterOptions draw(SeededRandom random, Mix mix) {
@@ -132,7 +142,8 @@ public record ClusterOptions(
                 random.chance(0.3) && mix != Mix.FULL && mix != Mix.STORES && mix != Mix.OPERATIONS,
                 mix == Mix.FULL ? 0 : excludeNanos(random.fork("exclude")),
                 random.logBetween(5L, 500L),
-                random.fork("sealed").chance(0.2));
+                random.fork("sealed").chance(0.2),
+                KeepingOptions.draw(random.fork("keeping")));
     }
 
     private static long excludeNanos(SeededRandom random) {

@@ -227,6 +227,11 @@ public final class Host implements Storage, DatagramSink, OutputSink {
         }
     }
 
+    /** Whether nothing happens on this host now, because it is paused or hung. */
+    public boolean isPaused() {
+        return isHung() || events.nowNanos() < pausedUntilNanos;
+    }
+
     /** Sets how long after there is a reason for a round it begins, on average. */
     public void setSlownessNanos(long nanos) {
         slownessNanos = nanos;

@@ -106,6 +106,12 @@ public final class VirtualNetwork {
         cloggedUntilNanos[link] = Math.max(cloggedUntilNanos[link], untilNanos);
     }
 
+    /** Whether the link from one host to another is neither cut nor clogged. */
+    public boolean isOpen(int from, int to) {
+        int link = from * hosts + to;
+        return Math.max(cutUntilNanos[link], cloggedUntilNanos[link]) <= events.nowNanos();
+    }
+
     /** Gives the line to one host a rate of its own. */
     public void limit(int to, long lineBytesPerSecond) {
         bytesPerSecond[to] = lineBytesPerSecond;

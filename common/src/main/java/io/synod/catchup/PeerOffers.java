@@ -1,0 +1,54 @@
+package io.synod.catchup;
+
+import io.synod.learner.CheckpointExchange.Offer;
+import io.synod.learner.StoreDamage;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.role.Deterministic;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which snapshots and checkpoints a learner offers to the other learners (rules M23 and O2).
+ *
+ * @param first the first instance that the learner retains
+ * @param damage the damage that is known in the learner's store; null if there is none
+ * @param newest the newest checkpoint of each name, the oldest first
+ */
+@Deterministic
+public record PeerOffers(long first, @Nullable StoreDamage damage, List<Offer> newest) {
+
+    /** Returns whether the learner can serve the log after an instance, as far as it knows. */
+    public boolean isFollowed(long instance) {
+        return instance + 1 >= first && (damage == null || instance >= damage.last());
+    }
+
+    /** Returns the instance of the oldest checkpoint from which an application restarts, if there is one. */
+    public Optional<Long> beginning() {
+        return newest.stream().map(Offer::instance).filter(this::isFollowed).findFirst();
+    }
+
+    /**
+     * Returns the instances of the snapshots after which the learner has the log, the earliest first. None is later
+     * than the {@link #beginning}, so a learner that begins at any of them can give each application the log from that
+     * application's checkpoint on.
+     *
+     * @param stored the instances of the store's snapshots, in ascending order
+     */
+    public List<Long> snapshots(List<Long> stored) {
+        Optional<Long> beginning = beginning();
+        Stream<Long> kept = stored.stream().filter(instance -> isFollowed(instance)
+                && instance < beginning.orElse(Long.MAX_VALUE) && (damage == null || instance > damage.last()));
+        return Stream.concat(kept, beginning.stream()).toList();
+    }
+
+    /**
+     * Returns the newest checkpoint of each name, if the learner has the log after that checkpoint. A list of skipped
+     * commands needs no log, and is always offered.
+     */
+    public List<Offer> checkpoints() {
+        return newest.stream().filter(one -> isFollowed(one.instance()) || one.name().startsWith(ObjectLayout.SKIPS))
+                .toList();
+    }
+}

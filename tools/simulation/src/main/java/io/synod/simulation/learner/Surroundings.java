@@ -1,0 +1,18 @@
+package io.synod.simulation.learner;
+
+import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.option.Options;
+import io.synod.simulation.world.EventQueue;
+import io.synod.simulation.world.FaultCounters;
+import io.synod.simulation.world.Trace;
+
+/** What the services of all learners of a run share. */
+public record Surroundings(
+        Options options,
+        ServiceMachines machines,
+        EventQueue events,
+        LearnerHttp http,
+        ClusterChecker checker,
+        KeepingCheck keepingCheck,
+        FaultCounters faults,
+        Trace trace) {}
