@@ -407,7 +407,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         acceptorStores.emptyAll();
         learnerStores.continueWith(former);
         checker.continueAfter(last);
-        roleFactory.continueWith(former, checker.log().levelReached());
+        roleFactory.continueWith(former, Math.max(options.members().formingLevel(), checker.log().levelReached()),
+                layout);
         listeners.forEach(listener -> listener.logEnded(former));
         members.startAnew();
         mistakes.correctAll();

@@ -58,14 +58,17 @@ final class RoleFactory {
     private final Roles roles;
     private final Map<NodeId, ClusterLayout> startedAnew = new HashMap<>();
     private @Nullable Continuation continuation;
-    /** The protocol level that the continued part of the former log was raised to; 0 if it was not raised. */
-    private int continuedLevel;
+    /** The members with which the present log begins. */
+    private ClusterLayout founders;
+    private int formingLevel;
     private final Map<NodeId, Continuation> misconfigured = new HashMap<>();
 
     RoleFactory(Options options, Roles roles) {
         this.options = options;
         this.cluster = options.cluster();
         this.roles = roles;
+        this.founders = cluster.layout();
+        this.formingLevel = options.members().formingLevel();
     }
 
     /** What the log takes over from former ones; null for nothing. */
@@ -74,12 +77,10 @@ final class RoleFactory {
         return continuation;
     }
 
-    /**
-     * Nodes that start from now on are configured for another log, which takes this over and begins with the first
-     * members.
-     */
-    void continueWith(Continuation former, int level) {
-        continuedLevel = level;
+    /** Nodes that start from now on are configured for another log, which takes {@code former} over. */
+    void continueWith(Continuation former, int level, ClusterLayout members) {
+        formingLevel = level;
+        founders = members;
         continuation = former;
         startedAnew.clear();
     }
@@ -124,7 +125,8 @@ final class RoleFactory {
 
     /** What acceptors go by when they trim. */
     TrimCheck.Limits trims() {
-        return new TrimCheck.Limits(cluster.layout().learnerIds(), cluster.trimQuorum(), cluster.trimMin(), LEASE_NANOS,
+        return new TrimCheck.Limits(founders.learnerIds(),
+                Math.min(cluster.trimQuorum(), founders.learnerIds().count()), cluster.trimMin(), LEASE_NANOS,
                 cluster.storedInstancesMax(), STORED_BYTES_MAX, continuation == null ? 0 : continuation.instance());
     }
 
@@ -171,6 +173,8 @@ final class RoleFactory {
                     members.learnerIds(), false);
             case LEARNER -> new ClusterLayout(members.acceptorIds(), members.proposerIds(),
                     members.learnerIds().with(id), false);
+            case PROPOSER -> new ClusterLayout(members.acceptorIds(), members.proposerIds().with(id),
+                    members.learnerIds(), false);
             case REPLICA -> new ClusterLayout(members.acceptorIds().with(id), members.proposerIds().with(id),
                     members.learnerIds().with(id), true);
             default -> members;
@@ -179,13 +183,15 @@ final class RoleFactory {
 
     /** The cluster as a node is configured: one that is to be added knows the members and itself. */
     ClusterLayout layoutOf(NodeType type, int id) {
-        ClusterLayout layout = cluster.layout();
-        return type == NodeType.CLIENT ? layout
-                : startedAnew.getOrDefault(NodeId.of(type, id), with(type, id, layout));
+        return type == NodeType.CLIENT ? founders
+                : startedAnew.getOrDefault(NodeId.of(type, id), with(type, id, founders));
     }
 
     Quorums quorumsOf(NodeType type, int id) {
-        ClusterLayout layout = layoutOf(type, id);
+        return quorumsOf(layoutOf(type, id));
+    }
+
+    Quorums quorumsOf(ClusterLayout layout) {
         return layout.acceptorIds().equals(cluster.layout().acceptorIds()) ? cluster.quorums()
                 : Quorums.majority(layout.acceptorIds().count());
     }
@@ -201,8 +207,8 @@ final class RoleFactory {
                 .withDatagramBytesMax(cluster.datagramBytesMax())
                 .withStored(cluster.storedInstancesMax(), STORED_BYTES_MAX)
                 .withCachedBytes(cluster.tight() ? 0 : CACHED_BYTES_MAX)
-                .withContinuation(continuation)
-                .withFormingLevel(Math.max(options.members().formingLevel(), continuedLevel));
+                .withContinuation(continuationOf(NodeId.of(type, id)))
+                .withFormingLevel(formingLevel);
     }
 
     ProposerSettings proposer(int id) {
@@ -256,12 +262,13 @@ final class RoleFactory {
     }
 
     private ClientSettings client(int index) {
-        return ClientSettings.of(cluster.layout(), cluster.quorums())
-                .withLearner(LearnerSettings.ofClient(cluster.layout(), cluster.quorums())
+        List<NodeId> proposers = founders.proposerNodes();
+        return ClientSettings.of(founders, quorumsOf(founders))
+                .withLearner(LearnerSettings.ofClient(founders, quorumsOf(founders))
                         .withSessionFloor(cluster.sessionFloor())
                         .withLeaseNanos(LEASE_NANOS)
                         .withWindow(cluster.learnerWindow(), LEARNER_WINDOW_BYTES))
-                .withProposer(index % cluster.layout().proposers())
+                .withProposer(proposers.get(index % proposers.size()).id())
                 .withQueue(clientQueueMax(), 8 << 20)
                 .withLanes(cluster.lanes())
                 .withWindow(cluster.clientWindow(), 1 << 20)
