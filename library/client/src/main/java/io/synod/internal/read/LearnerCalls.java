@@ -1,10 +1,8 @@
 package io.synod.internal.read;
 
-import io.synod.protocol.LogId;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What the library asks one learner, in another process or in this one. Its {@code toString} names the learner for
  * people. An {@link IOException} says that this learner does not serve now, so that another may. Thread-safe.
  */
-public interface LearnerCalls {
+public interface LearnerCalls extends SnapshotCalls {
 
     /** The frames of a binary subprotocol that a learner sends. One thread takes them, and any may close them. */
     interface Subscription extends AutoCloseable {
@@ -45,21 +43,6 @@ public interface LearnerCalls {
         }
     }
 
-    /** A learner's answer to the question for the newest snapshot of an object. */
-    sealed interface Newest {
-
-        /** @param age how long the learner has had it */
-        record Has(long instance, Duration age) implements Newest {}
-
-        record None() implements Newest {}
-
-        /** The learner has no disk. */
-        record KeepsNothing() implements Newest {}
-    }
-
-    /** The bytes of a snapshot, and the log that it belongs to. */
-    record Loaded(LogId log, byte[] state) {}
-
     /**
      * Subscribes to the log.
      *
@@ -83,17 +66,4 @@ public interface LearnerCalls {
 
     /** Returns what asks the learner about appends. */
     StreamCalls streams() throws IOException;
-
-    /** Returns the first instance that the learner retains. */
-    long firstInstance() throws IOException, InterruptedException;
-
-    Newest newestSnapshot(String name) throws IOException, InterruptedException;
-
-    Loaded loadSnapshot(String name, long instance) throws IOException, InterruptedException;
-
-    /** Stores the state after an instance of a log. A learner of another log refuses it. */
-    void storeSnapshot(String name, LogId log, long instance, byte[] state) throws IOException, InterruptedException;
-
-    /** Returns what a person does to store a short text as a snapshot at the present end of the log. */
-    String howToStore(String name, String text) throws IOException, InterruptedException;
 }
