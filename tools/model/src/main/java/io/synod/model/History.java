@@ -143,8 +143,9 @@ public final class History {
                 entries = known.entries(log);
                 judge(new Content(log, entries), known, violations);
             }
-            return new Verdict(violations.list(), entries.size(),
-                    entries.stream().filter(entry -> !entry.read()).map(Entry::toString).toList());
+            List<String> unread = new ArrayList<>(known.unplaced(logs.all().getLast()));
+            entries.stream().filter(entry -> !entry.read()).map(Entry::toString).forEach(unread::add);
+            return new Verdict(violations.list(), entries.size(), List.copyOf(unread));
         }
     }
 

@@ -20,6 +20,8 @@ final class Reconstruction {
     private final Map<Log, NavigableMap<Place, Entry>> decided = new HashMap<>();
     /** The ranges of each log that readers of the whole log have covered, from first place to next, and disjoint. */
     private final Map<Log, NavigableMap<Place, Place>> covered = new HashMap<>();
+    /** For each log, the acknowledgements without an index whose values no reader has returned. */
+    private final Map<Log, List<WriteCall>> unplaced = new HashMap<>();
 
     Reconstruction(Logs logs, Answers answers, Violations violations) {
         this.logs = logs;
@@ -44,6 +46,13 @@ final class Reconstruction {
             entries.addAll(decidedIn(part.owner()).subMap(part.from(), part.next()).values());
         }
         return entries;
+    }
+
+    /** Names the values that were acknowledged in a log without an index, and that no reader has returned. */
+    List<String> unplaced(Log log) {
+        return logs.all().stream().flatMap(owner -> unplaced.getOrDefault(owner, List.of()).stream()
+                .filter(call -> log.owner(call.place).equals(owner)))
+                .map(call -> "'" + call.write.name() + "' at " + call.place).toList();
     }
 
     /** Returns whether every entry of a range of a log is known. */
@@ -121,9 +130,18 @@ final class Reconstruction {
         Place from = hasIndex ? call.place : new Place(call.place.instance(), 0);
         Place next = hasIndex ? from.plus(1) : new Place(from.instance() + 1, 0);
         for (Log owner : owners) {
-            if (decidedIn(owner).subMap(from, next).values().stream().anyMatch(entry -> entry.member().equals(first))) {
+            Entry found = decidedIn(owner).subMap(from, next).values().stream()
+                    .filter(entry -> entry.member().equals(first)).findFirst().orElse(null);
+            if (found != null) {
+                if (owners.size() == 1) {
+                    // The entry was known from the acknowledgement on, even if a reader has told its index later.
+                    add(owner, new Entry(found.place(), first, call.answered, call.caller, false));
+                }
                 return;
             }
+        }
+        if (owners.size() == 1) {
+            unplaced.computeIfAbsent(owners.getFirst(), _ -> new ArrayList<>()).add(call);
         }
         if (owners.stream().allMatch(owner -> isCovered(owner, from, next))) {
             violations.add(Promise.ACKNOWLEDGED, "%s was acknowledged at %s, and is not there", call, call.place);

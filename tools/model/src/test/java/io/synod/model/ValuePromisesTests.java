@@ -53,6 +53,16 @@ class ValuePromisesTests {
     }
 
     @Test
+    void anAcknowledgementWithoutAnIndexCountsAsUnreadAndOrdersLaterWrites() {
+        scene.submit("a").acknowledged(null, new Place(2, Place.INDEX_UNKNOWN));
+        assertThat(history.judge().unread()).containsExactly("'a' at 2:?");
+        scene.submit("b");
+        scene.readAll("L1", "b", "a");
+        assertThat(history.judge().unread()).isEmpty();
+        assertThat(scene.broken()).containsExactly(Promise.ORDER);
+    }
+
+    @Test
     void aWriteIsTakenWhole() {
         history.write("writer", Write.of(Value.of("a"), Value.of("b")));
         Read read = history.read("reader", Selection.ALL).from("L1", Place.FIRST);
