@@ -14,16 +14,20 @@ final class ConsumerJudge {
     static void judge(Content content, Reconstruction known, Violations violations) {
         Map<String, Entry> before = new HashMap<>();
         Map<Write.Result, Entry> results = new HashMap<>();
+        Map<String, Integer> copies = new HashMap<>();
+        Map<Write.Result, Integer> resultCounts = new HashMap<>();
         Map<Write.Consumer, Step> lastSteps = new LinkedHashMap<>();
         for (Entry entry : content.entries()) {
             before.put(entry.id(), entry);
+            copies.merge(entry.id(), 1, Integer::sum);
             Write.Result result = entry.member().value().result();
             if (result == null) {
                 continue;
             }
             Entry input = before.get(result.input());
             Entry earlier = results.put(result, entry);
-            if (earlier != null && (input == null || input.place().isBefore(earlier.place()))) {
+            // A value that is in the log twice, as its caller allowed, has a result for each copy.
+            if (resultCounts.merge(result, 1, Integer::sum) > copies.getOrDefault(result.input(), 1)) {
                 violations.add(Promise.CONSUMER, "%s has two results for '%s': %s and %s", result.consumer().name(),
                         result.input(), earlier, entry);
             } else if (input != null) {

@@ -204,6 +204,14 @@ class ValuePromisesTests {
     }
 
     @Test
+    void aConsumerThatLagsHasAResultForEachCopyOfAValue() {
+        consume();
+        scene.submit("a", "orders");
+        scene.readAll("L1", "a", "a", "a1", "a2");
+        assertThat(scene.broken()).isEmpty();
+    }
+
+    @Test
     void aConsumerSkipsNoValue() {
         consume();
         scene.readAll("L1", "a", "b", "c", "a1", "c1");
