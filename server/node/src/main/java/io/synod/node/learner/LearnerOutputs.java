@@ -74,6 +74,7 @@ final class LearnerOutputs implements OutputSink {
             }
             case LearnerSnapshot snapshot -> store.snapshot(snapshot);
             case LearnerRestored restored -> {
+                delivered.nameLog(learner.logId());
                 delivered.restore(restored.snapshot());
                 if (fetcher != null) {
                     fetcher.skipped();
@@ -88,7 +89,12 @@ final class LearnerOutputs implements OutputSink {
             case SessionNeedsRenewal unused -> {}
             case ValuesBuffered unused -> {}
             case Decided unused -> {}
-            case ReadPoint point -> reads.onReadPoint(point);
+            case ReadPoint point -> {
+                // A read point of a new log can come before any acceptor has registered this learner. Under the former
+                // log's name, the waiting calls would accept positions that the new log has not taken over.
+                delivered.nameLog(point.logId());
+                reads.onReadPoint(point);
+            }
             case LearnerStarted started -> log.info("Delivers from instance {} on", started.first());
             case LearnerStopped stopped -> {
                 log.error(

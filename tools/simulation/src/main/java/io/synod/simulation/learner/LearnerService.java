@@ -7,6 +7,7 @@ import io.synod.learner.LearnerOutput;
 import io.synod.learner.LearnerRestored;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStopped;
+import io.synod.learner.ReadPoint;
 import io.synod.learner.StoreDamage;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
@@ -98,11 +99,13 @@ public final class LearnerService {
             }
             case LearnerSnapshot snapshot -> store.snapshot(snapshot);
             case LearnerRestored(LearnerSnapshot snapshot) -> {
+                log.nameLog(learner.logId());
                 log.restore(snapshot);
                 if (hasDisk) {
                     fetcher.skipped();
                 }
             }
+            case ReadPoint point -> log.nameLog(point.logId());
             case LearnerStopped stopped -> log.stop(stopped.detail());
             case LearnerNotice.Registered _ -> log.nameLog(learner.logId());
             case LearnerNotice.MembershipChanged changed -> log.noMember(changed.whyNoMember());

@@ -1,0 +1,36 @@
+package io.synod.node.learner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+import io.synod.learner.Learner;
+import io.synod.learner.ReadPoint;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.peer.CatchUpClient;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.logging.Logger;
+import io.synod.protocol.LogId;
+import io.synod.protocol.membership.Continuation;
+import org.junit.jupiter.api.Test;
+
+class LearnerOutputsTests {
+
+    private static final LogId FORMER = new LogId(7);
+    private static final LogId RESTORED = new LogId(9);
+
+    @Test
+    void aReadPointOfANewLogEndsThePositionsThatTheLogHasNotTakenOver() {
+        DeliveredLog log = new DeliveredLog(16, 1 << 20);
+        log.takesOver(new Continuation(FORMER, 18));
+        log.nameLog(FORMER);
+        LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
+                mock(TrimRequests.class), mock(ReadPoints.class), mock(CatchUpClient.class), null,
+                mock(Logger.class));
+
+        outputs.accept(new ReadPoint(1, RESTORED, 18));
+
+        assertThat(log.logId()).isEqualTo(RESTORED);
+        assertThat(log.isOther(FORMER.toString(), new LogPosition(23, 0))).isTrue();
+    }
+}
