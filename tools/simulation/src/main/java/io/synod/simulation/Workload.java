@@ -4,6 +4,7 @@ import io.synod.client.Client;
 import io.synod.learner.Learner;
 import io.synod.model.History;
 import io.synod.model.Violation;
+import io.synod.model.Write;
 import io.synod.protocol.NodeType;
 import io.synod.role.Output;
 import io.synod.simulation.call.AppendMaker;
@@ -11,6 +12,9 @@ import io.synod.simulation.call.Application;
 import io.synod.simulation.call.ClientHost;
 import io.synod.simulation.call.LearnerDesk;
 import io.synod.simulation.call.LogWitness;
+import io.synod.simulation.call.Reads;
+import io.synod.simulation.call.StreamConsumer;
+import io.synod.simulation.call.StreamReader;
 import io.synod.simulation.call.ValueMaker;
 import io.synod.simulation.call.Writes;
 import io.synod.simulation.check.Checks;
@@ -29,11 +33,15 @@ import org.jspecify.annotations.Nullable;
 /** The applications of a run on the clients' hosts, and the judgement of what they were told. */
 final class Workload implements ClusterListener {
 
+    /** So many of the clients' hosts run a given consumer. */
+    private static final double CONSUMER_SHARE = 0.4;
+
     private final Options options;
     private final Cluster cluster;
     private final EventQueue events;
     private final ClientHost.Shared shared;
     private final Writes writes;
+    private final Reads reads;
     private final ValueMaker values;
     private final AppendMaker appends;
     private final List<ClientHost> clients = new ArrayList<>();
@@ -45,13 +53,14 @@ final class Workload implements ClusterListener {
         this.cluster = cluster;
         this.events = events;
         History history = cluster.history();
-        LearnerDesk learners = new LearnerDesk(events, cluster.checker().log());
+        LearnerDesk learners = new LearnerDesk(cluster.learnerStores().http());
         this.shared = new ClientHost.Shared(events, history, cluster.checker().log(), learners, roles,
                 options.load().deadlineNanos());
         this.writes = new Writes(history, cluster.checker().log(), checks);
         this.values = new ValueMaker(writes, random.fork("values"));
         this.appends = new AppendMaker(options.load().streams(), random.fork("appends"), writes, cluster.checker());
-        List.of(writes, new LogWitness(history), this).forEach(cluster::listen);
+        this.reads = new Reads(history, learners);
+        List.of(learners, writes, reads, new LogWitness(history), this).forEach(cluster::listen);
     }
 
     /** Puts applications on the host of the next client. */
@@ -61,6 +70,15 @@ final class Workload implements ClusterListener {
         User user = new User(client, options.load(), events, random.fork("user"), writes, values, appends);
         users.add(user);
         client.add(user);
+        if (options.load().streams() > 0) {
+            client.add(new StreamReader(client, reads, random.fork("reader")));
+            for (Write.Consumer consumer : StreamConsumer.ALL) {
+                SeededRandom own = random.fork("consumer " + consumer.name());
+                if (own.chance(CONSUMER_SHARE)) {
+                    client.add(new StreamConsumer(client, consumer, shared.machines(), reads, writes, own));
+                }
+            }
+        }
     }
 
     /** The users of the clients, by id. */
@@ -114,9 +132,10 @@ final class Workload implements ClusterListener {
         return applications().map(Application::openCalls).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    /** Fails the run if the model finds a broken promise in the history. */
+    /** Reads all that the learners have, and fails the run if the model finds a broken promise in the history. */
     void judge() {
         applications().forEach(Application::finish);
+        reads.readAll();
         writes.finish();
         List<Violation> violations = cluster.canJudge() ? cluster.history().judge().violations() : List.of();
         if (!violations.isEmpty()) {

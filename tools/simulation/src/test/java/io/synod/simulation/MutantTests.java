@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.acceptor.AcceptorMutants;
 import io.synod.client.ClientMutants;
+import io.synod.internal.read.ConsumerMutants;
 import io.synod.learner.LearnerMutants;
 import io.synod.proposer.ProposerMutants;
 import io.synod.runtime.NodeMutants;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
+import io.synod.submission.SubmissionMutants;
 import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
@@ -98,6 +100,19 @@ class MutantTests {
                         LearnerMutants.looksAtConditionsBeforeTheKey()),
                 mutant("moves the consumer of a refused append", Mix.STREAMS, 50,
                         LearnerMutants.movesTheConsumerOfARefusedAppend()),
+                mutant("joins appends without keys", Mix.BROAD, 50, SubmissionMutants.joinsAppendsWithoutKeys()),
+                mutant("joins different values of one key", Mix.STREAMS, 50,
+                        SubmissionMutants.joinsDifferentValuesOfOneKey()),
+                mutant("submits an unknown append again", Mix.STREAMS, 100,
+                        SubmissionMutants.submitsAnUnknownAppendAgain()),
+                mutant("takes every failed condition for a conflict", Mix.STREAMS, 50,
+                        SubmissionMutants.takesEveryFailedConditionForAConflict()),
+                mutant("moves a condition past what is gone", Mix.STREAMS, 100,
+                        SubmissionMutants.movesAConditionPastWhatIsGone()),
+                mutant("trusts positions of another log", Mix.STREAMS, 100,
+                        SubmissionMutants.trustsPositionsOfAnotherLog()),
+                mutant("skips a value after a failed condition", Mix.STREAMS, 50,
+                        ConsumerMutants.skipsAValueAfterAFailedCondition()),
                 mutant("takes the turn of a key for its place", Mix.SESSIONS, 50,
                         ClientMutants.takesTheTurnOfAKeyForItsPlace()),
                 mutant("calls the unknown refused", Mix.DUELS, 50, ClientMutants.callsTheUnknownRefused()));

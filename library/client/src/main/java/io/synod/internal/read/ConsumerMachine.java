@@ -54,6 +54,7 @@ public final class ConsumerMachine<P> {
 
     private final Function<P, Place> placeOf;
     private final ConsumerPace pace;
+    private final ConsumerRules rules;
     private @Nullable P stored;
 
     /** The position after the value that was polled last. */
@@ -70,6 +71,12 @@ public final class ConsumerMachine<P> {
 
     /** @param stored the consumer's position in the log; null for a new consumer */
     public ConsumerMachine(@Nullable P stored, Function<P, Place> placeOf, ConsumerPace pace, long nowNanos) {
+        this(stored, placeOf, pace, nowNanos, new ConsumerRules());
+    }
+
+    ConsumerMachine(@Nullable P stored, Function<P, Place> placeOf, ConsumerPace pace, long nowNanos,
+            ConsumerRules rules) {
+        this.rules = rules;
         this.stored = stored;
         this.placeOf = placeOf;
         this.pace = pace;
@@ -152,7 +159,7 @@ public final class ConsumerMachine<P> {
      * @param isStopping whether the consumer was closed or interrupted
      */
     public Step<P> onConditionFailed(boolean isStopping, long nowNanos) {
-        if (!Objects.requireNonNull(move).withResult()) {
+        if (!rules.handlesAgain(Objects.requireNonNull(move))) {
             return poll();
         }
         if (isStopping) {

@@ -48,14 +48,9 @@ public final class AppendMaker {
         this.log = checker.log();
     }
 
-    /** Returns the name of a stream, by its number from 1. */
-    static String stream(int number) {
-        return "s" + number;
-    }
-
     /** Returns between {@code min} and two streams, which may be equal. */
     public List<String> someStreams(int min) {
-        return Stream.generate(() -> stream(random.between(1, streams))).limit(random.between(min, 2)).toList();
+        return Stream.generate(() -> "s" + random.between(1, streams)).limit(random.between(min, 2)).toList();
     }
 
     /**
@@ -120,7 +115,7 @@ public final class AppendMaker {
     /** Returns conditions as the history knows them. */
     static List<Write.Condition> recordOf(List<AtomicAppend.Condition> conditions) {
         return conditions.stream().map(condition -> new Write.Condition(condition.stream(),
-                new io.synod.model.Place(condition.since().instance(), condition.since().index()))).toList();
+                Position.inHistory(condition.since()))).toList();
     }
 
     private Place readUpTo(String stream) {

@@ -1,12 +1,15 @@
 package io.synod.simulation.call;
 
+import io.synod.internal.read.ConsumerMachine;
 import io.synod.protocol.LogId;
 import io.synod.submission.ClientLane;
+import io.synod.submission.ConsumerPace;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.SubmissionMachine;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the state machines between applications and their client. Tests of the checkers make broken ones. */
 public interface CallMachines {
@@ -14,5 +17,9 @@ public interface CallMachines {
     default SubmissionMachine submissions(ClientLane lane, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<List<StreamCalls>> learners, RandomGenerator random) {
         return new SubmissionMachine(lane, deadlineNanos, presentLog, learners, random);
+    }
+
+    default ConsumerMachine<Position> consumer(@Nullable Position stored, ConsumerPace pace, long nowNanos) {
+        return new ConsumerMachine<>(stored, Position::place, pace, nowNanos);
     }
 }

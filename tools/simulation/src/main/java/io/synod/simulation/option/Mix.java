@@ -2,9 +2,7 @@ package io.synod.simulation.option;
 
 /** Which part of the space of options seeds are drawn from. */
 public enum Mix {
-    /**
-     * Everything but streams, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}.
-     */
+    /** Everything, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
     BROAD,
     /** Small clusters with few instances whose nodes crash and restart often. */
     CRASHES,

@@ -13,7 +13,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param idleNanos after how long without a value a client leaves
  * @param keyedShare how often, of 1, a user submits a value with an idempotency key instead, new or again
  * @param readNanosMean the mean time between linearizable reads; 0 if there are none
- * @param streams how many streams users write; 0 if they use neither streams nor appends
+ * @param streams how many streams users write; 0 if they use no streams, appends, filtered reads or consumers
  */
 public record WorkloadOptions(
         Pattern pattern, long intervalNanosMean, int burstMax, int valueBytesMax, long deadlineNanos,
@@ -51,7 +51,12 @@ public record WorkloadOptions(
                 random.chance(0.5) ? Long.MAX_VALUE : random.logBetween(20_000_000, 5_000_000_000L),
                 random.chance(0.4) ? random.pick(0.1, 0.5, 0.9) : 0,
                 readNanosMean(random.fork("reads"), mix),
-                mix == Mix.STREAMS ? streams(random.fork("streams"), cluster) : 0);
+                usesStreams(random.fork("uses streams"), mix) ? streams(random.fork("streams"), cluster) : 0);
+    }
+
+    private static boolean usesStreams(SeededRandom random, Mix mix) {
+        return mix == Mix.STREAMS
+                || (mix == Mix.BROAD || mix == Mix.OPERATIONS || mix == Mix.TIGHT) && random.chance(0.6);
     }
 
     /** Learners remember as many streams as keys, so in about half of the runs they forget streams all the time. */

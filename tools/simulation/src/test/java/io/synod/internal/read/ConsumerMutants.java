@@ -1,0 +1,27 @@
+package io.synod.internal.read;
+
+import io.synod.simulation.Roles;
+import io.synod.simulation.call.Position;
+import io.synod.submission.ConsumerPace;
+import org.jspecify.annotations.Nullable;
+
+/** Consumers that are broken on purpose. */
+public final class ConsumerMutants {
+
+    private ConsumerMutants() {}
+
+    /** After a failed condition the consumer goes on with the next value. */
+    public static Roles skipsAValueAfterAFailedCondition() {
+        return new Roles() {
+            @Override
+            public ConsumerMachine<Position> consumer(@Nullable Position stored, ConsumerPace pace, long nowNanos) {
+                return new ConsumerMachine<>(stored, Position::place, pace, nowNanos, new ConsumerRules() {
+                    @Override
+                    boolean handlesAgain(ConsumerMachine.Step.Move<?> failed) {
+                        return false;
+                    }
+                });
+            }
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package io.synod.submission;
+
+import io.synod.client.ValueKey;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.simulation.Roles;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Submission machines that are broken on purpose, each at one point. */
+public final class SubmissionMutants {
+
+    private SubmissionMutants() {}
+
+    private static Roles with(SubmissionRules rules) {
+        return new Roles() {
+            @Override
+            public SubmissionMachine submissions(ClientLane lane, long deadlineNanos, Supplier<LogId> presentLog,
+                    Supplier<List<StreamCalls>> learners, RandomGenerator random) {
+                return new SubmissionMachine(lane, deadlineNanos, presentLog, learners, random, rules);
+            }
+        };
+    }
+
+    /** The stand-in key is taken for an identity, so two callers' appends without keys share one outcome. */
+    public static Roles joinsAppendsWithoutKeys() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean identifies(ValueKey key) {
+                return true;
+            }
+        });
+    }
+
+    /** Any value shares the outcome of the value that is under way with its key. */
+    public static Roles joinsDifferentValuesOfOneKey() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean repeats(ValueKey first, ValueKey second) {
+                return true;
+            }
+        });
+    }
+
+    /** An append whose outcome is unknown is treated as refused, and so is submitted again. */
+    public static Roles submitsAnUnknownAppendAgain() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean mayRetry(ValueOutcome outcome) {
+                return outcome instanceof ValueOutcome.Unknown || super.mayRetry(outcome);
+            }
+        });
+    }
+
+    /** A condition that has failed is reported as a conflict, even if learners had only forgotten its stream. */
+    public static Roles takesEveryFailedConditionForAConflict() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean hasChanged(AppendFindings.Finding finding) {
+                return true;
+            }
+        });
+    }
+
+    /** A condition is moved past the part of the log that retention has dropped. */
+    public static Roles movesAConditionPastWhatIsGone() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean isGone(AppendFindings.Finding finding) {
+                return false;
+            }
+        });
+    }
+
+    /** Positions are used in the present log, whichever log they belong to. */
+    public static Roles trustsPositionsOfAnotherLog() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean trustsPositions(LogId named, LogId present, long sinceDecidedNanos) {
+                return true;
+            }
+        });
+    }
+}
