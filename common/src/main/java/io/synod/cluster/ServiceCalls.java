@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,14 @@ public final class ServiceCalls {
      */
     public record Answer(int status, byte[] body) {}
 
+    /** Carries calls in place of the sockets of the operating system. */
+    @FunctionalInterface
+    public interface Connector {
+        /** Returns a connection to a URL, which is not open yet. */
+        HttpURLConnection to(URL url);
+    }
+
+    private final @Nullable Connector connector;
     private final @Nullable Path tokenFile;
     private final @Nullable SSLContext tls;
     /**
@@ -64,6 +73,11 @@ public final class ServiceCalls {
      * @param tls the context with the certificates to trust; null for no TLS
      */
     public ServiceCalls(@Nullable Path tokenFile, @Nullable SSLContext tls) {
+        this(null, tokenFile, tls);
+    }
+
+    private ServiceCalls(@Nullable Connector connector, @Nullable Path tokenFile, @Nullable SSLContext tls) {
+        this.connector = connector;
         this.tokenFile = tokenFile;
         this.tls = tls;
         this.sockets = tls == null ? null : tls.getSocketFactory();
@@ -72,6 +86,15 @@ public final class ServiceCalls {
     /** Returns an object whose calls use neither a token nor TLS. */
     public static ServiceCalls plain() {
         return new ServiceCalls(null, null);
+    }
+
+    /**
+     * Returns an object whose calls go through a connector, without TLS. The object has no {@link #client}.
+     *
+     * @param tokenFile the file with the token; null for no token
+     */
+    public static ServiceCalls over(Connector connector, @Nullable Path tokenFile) {
+        return new ServiceCalls(connector, tokenFile, null);
     }
 
     /**
@@ -163,8 +186,13 @@ public final class ServiceCalls {
     /**
      * Returns the HTTP client for concurrent calls and for WebSockets. It is created on first use, because creating it
      * is slow.
+     *
+     * @throws IllegalStateException if the calls go through a {@link Connector}, which that client would pass by
      */
     public synchronized HttpClient client() {
+        if (connector != null) {
+            throw new IllegalStateException("these calls must not use the sockets of the operating system");
+        }
         HttpClient made = client;
         if (made == null) {
             HttpClient.Builder builder =
@@ -193,11 +221,14 @@ public final class ServiceCalls {
     }
 
     /**
-     * Adds the token and the trusted certificates to a connection that is not open yet.
+     * Returns a connection to an HTTP or HTTPS address, with the token and the trusted certificates. The connection is
+     * not open yet.
      *
      * @throws IOException if the token cannot be read
      */
-    public void prepare(HttpURLConnection connection) throws IOException {
+    public HttpURLConnection open(URI address) throws IOException {
+        URL url = address.toURL();
+        HttpURLConnection connection = connector == null ? (HttpURLConnection) url.openConnection() : connector.to(url);
         if (sockets != null && connection instanceof HttpsURLConnection secured) {
             secured.setSSLSocketFactory(sockets);
         }
@@ -206,12 +237,11 @@ public final class ServiceCalls {
             connection.setRequestProperty("Authorization", authorization);
             connection.setInstanceFollowRedirects(false);
         }
+        return connection;
     }
 
     private HttpURLConnection open(PeerAddress service, String path, Duration wait) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(scheme() + "://" + service + path).toURL().openConnection();
-        prepare(connection);
+        HttpURLConnection connection = open(URI.create(scheme() + "://" + service + path));
         connection.setConnectTimeout((int) CONNECT_MAX.toMillis());
         connection.setReadTimeout((int) wait.toMillis());
         return connection;

@@ -125,10 +125,9 @@ public final class Survey<V> {
      */
     private Answer<byte[]> get(PeerAddress service, String path) {
         try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) URI.create(calls.scheme() + "://" + service + path).toURL().openConnection();
+            HttpURLConnection connection;
             try {
-                calls.prepare(connection);
+                connection = calls.open(URI.create(calls.scheme() + "://" + service + path));
             } catch (IOException ignored) {
                 return none("is not asked: " + tokenSetting + " cannot be read");
             }

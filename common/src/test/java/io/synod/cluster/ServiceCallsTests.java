@@ -97,11 +97,8 @@ class ServiceCallsTests {
     @Test
     void callsOverTlsShareTheirSocketFactory() throws Exception {
         ServiceCalls calls = new ServiceCalls(null, SSLContext.getDefault());
-        HttpsURLConnection first = (HttpsURLConnection) URI.create("https://127.0.0.1:1/").toURL().openConnection();
-        HttpsURLConnection second = (HttpsURLConnection) first.getURL().openConnection();
-
-        calls.prepare(first);
-        calls.prepare(second);
+        HttpsURLConnection first = (HttpsURLConnection) calls.open(URI.create("https://127.0.0.1:1/"));
+        HttpsURLConnection second = (HttpsURLConnection) calls.open(URI.create("https://127.0.0.1:1/"));
 
         assertThat(first.getSSLSocketFactory()).isSameAs(second.getSSLSocketFactory());
     }

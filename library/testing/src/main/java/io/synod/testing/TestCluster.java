@@ -20,9 +20,13 @@ import java.util.stream.Stream;
 
 /**
  * A fresh cluster inside the test's process. The test can kill, pause and cut off the cluster's members. The cluster
- * opens no port, so any number of clusters can run side by side. Its members are real replicas. Their stores are in a
- * temporary directory, which {@link #close} deletes. Members are numbered from 0, and a method throws
- * {@link IllegalArgumentException} for a number that is out of range. Thread-safe.
+ * opens no port, so any number of clusters can run side by side. Its members are real embedded members, which exchange
+ * their datagrams and HTTP calls in memory. Their stores are in a temporary directory, which {@link #close} deletes.
+ * Members are numbered from 0, and a method throws {@link IllegalArgumentException} for a number that is out of range.
+ * Thread-safe.
+ *
+ * <p>Like an application with an embedded member, each client reads from one member, and stores its snapshots only at
+ * that member. While that member is down, paused or cut off from the client, the client uses the next member.
  *
  * <p>{@link SynodTest} gives such a cluster to each JUnit test, and {@link AutoConfigureSynod} gives one to a Spring
  * test.
@@ -81,16 +85,16 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a new client, which plays the part of another process of the application. The client does not depend on
-     * any one member, and is closed when the cluster is closed.
+     * Returns a new client, which plays the part of another process of the application. These clients use the members
+     * in turn. A client does not depend on any one member, and is closed when the cluster is closed.
      */
     public Synod connect() {
         return closedWithCluster(replicas.connect());
     }
 
     /**
-     * Returns a new client as {@link #connect} does, but ties the client to a member. In a network partition, the
-     * client is always on the same side as that member.
+     * Returns a new client as {@link #connect} does, but ties the client to a member. The client uses that member
+     * whenever the member runs. In a network partition, the client is always on the same side as that member.
      */
     public Synod connectBeside(int member) {
         return closedWithCluster(replicas.connectBeside(member));

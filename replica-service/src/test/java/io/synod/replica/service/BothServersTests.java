@@ -86,7 +86,7 @@ class BothServersTests {
                 "--management.endpoints.web.exposure.exclude=continue");
         servicePort = service.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         ServerNode node = service.getBean(ServerNode.class);
-        member = new HttpPort(node.core().description(), null);
+        member = new HttpPort(node.core().description(), null, ServerSocket::new);
         member.serve(node, service.getBean(Subscribers.class), () -> TABLE);
 
         await().atMost(Duration.ofSeconds(30))

@@ -114,7 +114,7 @@ public final class ServerNode implements AutoCloseable {
         storage.attach(new LoggedCommits(loop));
         transport.peers().setSilence(peer -> node.silentNanos(peer, System.nanoTime()));
         this.core = new NodeCore(description, identity, node, loop,
-                new KeyFollower(description.keys(), node, loop, new KeyLog()), !placement.hasSockets());
+                new KeyFollower(description.keys(), node, loop, new KeyLog()), placement);
 
         if (acceptor != null) {
             parts.add(new AcceptorPart(core, acceptor));

@@ -1,18 +1,13 @@
 package io.synod.embedded.internal;
 
 import static io.synod.cluster.PaxosProperties.ACCEPTOR_FREE_BYTES_MIN;
-import static io.synod.cluster.PaxosProperties.CAN_TRIM;
-import static io.synod.cluster.PaxosProperties.CATCH_UP;
 import static io.synod.cluster.PaxosProperties.LEARNER_FREE_BYTES_MIN;
-import static io.synod.cluster.PaxosProperties.REPLICA_COUNT;
 
 import io.synod.Synod;
-import io.synod.cluster.ServiceCalls;
-import io.synod.internal.attach.Attachment;
-import io.synod.internal.read.LearnerCalls;
-import io.synod.internal.read.Learners;
+import io.synod.embedded.internal.http.InProcessPorts;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
+import io.synod.protocol.NodeType;
 import io.synod.runtime.InProcessHost;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,11 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole cluster of durable replicas in this process, with no socket at all, whose members can be killed, halted and
- * cut off. Members are numbered from 0. Thread-safe.
+ * A whole cluster of durable embedded members in this process, whose members can be killed, halted and cut off. Members
+ * and clients are put together by the code that puts them together in production. Only their {@link Network} differs,
+ * which has no socket at all. Members are numbered from 0. Thread-safe.
  */
 public final class InProcessReplicas implements AutoCloseable {
 
@@ -48,20 +47,22 @@ public final class InProcessReplicas implements AutoCloseable {
     }
 
     private final InProcessHost outside = new InProcessHost();
+    private final InProcessPorts ports = new InProcessPorts();
     private final List<Place> places = new ArrayList<>();
+    private final AtomicInteger connected = new AtomicInteger();
 
     /** Describes the members, and starts none. */
     public InProcessReplicas(int count, Path directory, Map<String, String> properties) {
         Map<String, String> all = new LinkedHashMap<>();
-        all.put(REPLICA_COUNT.name(), Integer.toString(count));
-        // Learners catch up from each other over HTTP, which this cluster lacks, so acceptors keep the whole log.
-        all.put(CAN_TRIM.name(), "false");
-        all.put(CATCH_UP.name(), "false");
+        // A test should also run on a disk that has less room than a member asks for in production.
         all.put(ACCEPTOR_FREE_BYTES_MIN.name(), "1MB");
         all.put(LEARNER_FREE_BYTES_MIN.name(), "1MB");
         all.putAll(properties);
+        // The addresses only name the members. Nothing is bound to them, and nothing is sent to them.
+        String members = IntStream.range(0, count).mapToObj(id -> "127.0.0.1:" + NodeType.REPLICA.udpPort(id))
+                .collect(Collectors.joining(","));
         for (int id = 0; id < count; id++) {
-            places.add(new Place(new ReplicaSettings(id, null, directory.resolve("member-" + id), all).describe(),
+            places.add(new Place(new ReplicaSettings(id, members, directory.resolve("member-" + id), all).describe(),
                     outside));
         }
     }
@@ -74,26 +75,35 @@ public final class InProcessReplicas implements AutoCloseable {
         return places.get(member);
     }
 
-    /** Returns a new client that is cut off together with no member. */
+    /** Returns a new client that is cut off together with no member. Such clients are spread over the members. */
     public Synod connect() {
-        return connect(outside);
+        return connect(outside, connected.getAndIncrement() % places.size());
     }
 
-    /** Returns a new client that is always on the same side of a partition as a member. */
+    /** Returns a new client that is always on the same side of a partition as a member, and uses that member. */
     public Synod connectBeside(int member) {
-        return connect(place(member).ofClients);
+        return connect(place(member).ofClients, member);
     }
 
-    private Synod connect(InProcessHost host) {
-        NodeDescription any = places.getFirst().description;
-        List<LearnerCalls> learners = new ArrayList<>();
-        for (Place place : places) {
-            learners.add(new InProcessLearner("member " + place.description.id(),
-                    () -> host.reaches(place.ofReplica) && !place.ofReplica.isPaused() ? place.replica : null));
+    private Synod connect(InProcessHost host, int member) {
+        NodeDescription description = place(member).description;
+        return Replicas.libraryOn(description, Replicas.clientSettings(description), Placement.inProcess(host),
+                () -> serving(host, member), () -> {});
+    }
+
+    /**
+     * Returns the replica whose learner a client uses now; null if the client reaches none. An application would end
+     * with its embedded member. A test goes on with its client, so the next member stands in for one that is away.
+     */
+    private @Nullable EmbeddedReplica serving(InProcessHost client, int member) {
+        for (int next = 0; next < places.size(); next++) {
+            Place place = places.get((member + next) % places.size());
+            EmbeddedReplica running = place.replica;
+            if (running != null && !place.ofReplica.isPaused() && client.reaches(place.ofReplica)) {
+                return running;
+            }
         }
-        return Replicas.synodOn(new Attachment(() -> Replicas.clientSettings(any),
-                role -> new Placement(host, false).newClient(any, role), new Learners(List.copyOf(learners)),
-                () -> {}));
+        return null;
     }
 
     /** Starts a member on what it had stored, unless it runs. */
@@ -101,8 +111,7 @@ public final class InProcessReplicas implements AutoCloseable {
         Place place = place(member);
         if (place.replica == null) {
             place.ofReplica.moveTo(place.side);
-            place.replica =
-                    new EmbeddedReplica(place.description, new Placement(place.ofReplica, false), ServiceCalls.plain());
+            place.replica = EmbeddedReplica.start(place.description, Network.inProcess(place.ofReplica, ports));
         }
     }
 

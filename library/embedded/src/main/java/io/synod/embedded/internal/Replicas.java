@@ -3,26 +3,20 @@ package io.synod.embedded.internal;
 import io.synod.Synod;
 import io.synod.client.ClientSettings;
 import io.synod.client.RefusalReason;
-import io.synod.cluster.ServiceCalls;
-import io.synod.embedded.internal.http.HttpPort;
 import io.synod.internal.Failure;
 import io.synod.internal.attach.Attachment;
-import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
 import io.synod.node.ServerNode;
 import io.synod.node.client.ClientPart;
-import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
 import io.synod.protocol.membership.Membership;
-import io.synod.runtime.InProcessHost;
 import io.synod.runtime.StoreUnusableException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -49,28 +43,20 @@ public final class Replicas {
     private static Synod startReplica(ReplicaSettings settings, @Nullable SSLContext tls) {
         NodeDescription description = settings.describe();
         ClientSettings client = clientSettings(description);
-        Placement placement = new Placement(new InProcessHost(), settings.members() != null);
-        ServiceCalls calls = new ServiceCalls(HttpTokens.ownFile(description.properties()), tls);
-        Deque<Runnable> ends = new ArrayDeque<>();
+        Network network = settings.members() == null ? Network.none() : Network.ofSockets(tls);
+        EmbeddedReplica replica = EmbeddedReplica.start(description, network);
         try {
-            HttpPort port = placement.hasSockets() ? new HttpPort(description, tls) : null;
-            if (port != null) {
-                ends.push(port::close);
-            }
-            EmbeddedReplica replica = new EmbeddedReplica(description, placement, calls);
-            ends.push(replica::close);
-            if (port == null) {
+            if (settings.members() == null) {
                 requireAlone(replica.node(), settings);
-            } else {
-                ends.push(port::close);
-                ends.push(replica::endReaders);
-                port.serve(replica.node(), replica.subscribers());
-                ends.push(Growth.start(replica.node())::close);
             }
-            return synodOn(new Attachment(() -> client, role -> placement.newClient(description, role),
-                    new Learners(List.of(own(replica))), () -> ends.forEach(Runnable::run)));
+            return libraryOn(description, client, network.placement(), () -> {
+                if (replica.isClosed()) {
+                    throw new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed");
+                }
+                return replica;
+            }, replica::close);
         } catch (RuntimeException | Error e) {
-            ends.forEach(Runnable::run);
+            replica.close();
             throw e;
         }
     }
@@ -80,13 +66,18 @@ public final class Replicas {
         return ClientPart.settings(description).withIdleNanos(Long.MAX_VALUE);
     }
 
-    private static LearnerCalls own(EmbeddedReplica replica) {
-        return new InProcessLearner("the learner of this process", () -> {
-            if (replica.isClosed()) {
-                throw new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed");
-            }
-            return replica;
-        });
+    /**
+     * Puts the library on top of a replica. The library reads from that replica's learner alone, and stores snapshots
+     * only there. The learners pass snapshots on to each other.
+     *
+     * @param placement where the library's client nodes are
+     * @param replica gives the replica; null while there is none
+     * @param end runs when the library is closed
+     */
+    static Synod libraryOn(NodeDescription description, ClientSettings client, Placement placement,
+            Supplier<@Nullable EmbeddedReplica> replica, Runnable end) {
+        return synodOn(new Attachment(() -> client, role -> placement.newClient(description, role),
+                new Learners(List.of(new InProcessLearner("the learner of this process", replica))), end));
     }
 
     /** Without a port, a member of a larger cluster would wait for the others for ever. */
@@ -103,7 +94,7 @@ public final class Replicas {
         }
     }
 
-    static Synod synodOn(Attachment attachment) {
+    private static Synod synodOn(Attachment attachment) {
         try {
             return (Synod) MethodHandles.privateLookupIn(Synod.class, MethodHandles.lookup())
                     .findConstructor(Synod.class, MethodType.methodType(void.class, Attachment.class))

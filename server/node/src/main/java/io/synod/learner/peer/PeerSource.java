@@ -308,13 +308,10 @@ final class PeerSource {
 
     /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of an answer. */
     private Answer get(String path) throws IOException {
-        if (!(peer.resolve(path).toURL().openConnection() instanceof HttpURLConnection connection)) {
-            throw new IOException(peer + " cannot be reached over HTTP");
-        }
+        HttpURLConnection connection = calls.open(peer.resolve(path));
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
         connection.setReadTimeout(SILENT_MILLIS_MAX);
         connection.setUseCaches(false);
-        calls.prepare(connection);
         // With this header, closing an unfinished answer ends the connection, so the peer need not write the rest.
         connection.setRequestProperty("Connection", "close");
         byte[] asked = seals.ask();

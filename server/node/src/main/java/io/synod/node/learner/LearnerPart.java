@@ -104,8 +104,7 @@ public final class LearnerPart implements RolePart {
         PeerSeals seals = new PeerSeals(core.keys()::ring, description.clusterId(), core.identity().secureRandom());
         PeerMembership membership = new PeerMembership(core.node()::memberships, SpokenLevels.ofThisProcess());
         LearnerPeers peers = new LearnerPeers(description, core.node(), calls.scheme());
-        // A quiet node has no port, and neither have the other nodes of its cluster.
-        this.fetcher = checkpoints.store() == null || core.isQuiet() ? null
+        this.fetcher = checkpoints.store() == null || core.placement().isAlone() ? null
                 : new CheckpointFetcher(log, checkpoints.store(), peers, calls, seals, membership,
                         task -> loop.execute((now, effects) -> task.run()), role::checkpointsSettled);
         if (fetcher != null) {

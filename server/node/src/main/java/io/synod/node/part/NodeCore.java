@@ -14,13 +14,13 @@ import io.synod.runtime.Node;
  * @param node runs the roles
  * @param loop is the only way to the roles from other threads
  * @param keys the keys in use
- * @param isQuiet whether routine changes of state are left out of the log, as they are for a node without a port
+ * @param placement where the node is
  */
 public record NodeCore(NodeDescription description, NodeIdentity identity, Node node, EventLoop loop,
-        KeyFollower keys, boolean isQuiet) {
+        KeyFollower keys, Placement placement) {
 
-    /** Returns the logger for the changes of state of a role. */
+    /** Returns the logger for the changes of state of a role. A node without sockets leaves out routine changes. */
     public Logger statusLog(Class<?> source) {
-        return isQuiet ? Logger.of(source).quiet() : Logger.of(source);
+        return placement.hasSockets() ? Logger.of(source) : Logger.of(source).quiet();
     }
 }

@@ -15,12 +15,23 @@ import java.net.InetSocketAddress;
  *
  * @param host their place in the network inside this process
  * @param hasSockets whether each also has a UDP socket, for the nodes in other processes
+ * @param isAlone whether the replica can reach no other replica, neither in this process nor in another
  */
-public record Placement(InProcessHost host, boolean hasSockets) {
+public record Placement(InProcessHost host, boolean hasSockets, boolean isAlone) {
 
     /** Returns a place of its own, for a node of a cluster that spans processes. */
     public static Placement withSockets() {
-        return new Placement(new InProcessHost(), true);
+        return new Placement(new InProcessHost(), true, false);
+    }
+
+    /** Returns a place of its own, for a single node without a port. */
+    public static Placement alone() {
+        return new Placement(new InProcessHost(), false, true);
+    }
+
+    /** Returns a place in a cluster that is wholly inside this process. */
+    public static Placement inProcess(InProcessHost host) {
+        return new Placement(host, false, false);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.synod.runtime.PeriodicTask;
 import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -43,6 +44,12 @@ public final class HttpPort implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 
+    /** Opens a TCP port, as the constructor of {@link ServerSocket} does. */
+    @FunctionalInterface
+    public interface Binder {
+        ServerSocket bind(int port, int backlog, InetAddress address) throws IOException;
+    }
+
     private final Guard guard;
     private final long silenceNanosMax;
     private final ServerSocket listener;
@@ -58,14 +65,14 @@ public final class HttpPort implements AutoCloseable {
      * @throws ConfigurationException if the tokens are wrong, or the port would be open to all by accident
      * @throws UncheckedIOException if the port cannot be bound
      */
-    public HttpPort(NodeDescription description, @Nullable SSLContext tls) {
+    public HttpPort(NodeDescription description, @Nullable SSLContext tls, Binder binder) {
         this.guard = MemberAccess.guard(description, tls != null);
         this.silenceNanosMax = Subscribers.silenceNanosMax(description.properties());
         this.tls = tls;
         InetSocketAddress udp = description.udp().bind();
         int port = udp.getPort() + NodeType.HTTP_ABOVE_UDP;
         try {
-            this.listener = new ServerSocket(port, BACKLOG, udp.getAddress());
+            this.listener = binder.bind(port, BACKLOG, udp.getAddress());
         } catch (IOException | IllegalArgumentException e) {
             throw new UncheckedIOException("TCP port " + port + " at " + udp.getHostString()
                     + ", for HTTP, cannot be opened: " + e.getMessage(), new IOException(e));
