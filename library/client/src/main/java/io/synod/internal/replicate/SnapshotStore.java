@@ -1,8 +1,8 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
+import io.synod.internal.read.SnapshotCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,11 +65,11 @@ public final class SnapshotStore {
     /** What learners have answered to the question for their newest checkpoint of a name. */
     private static final class Answers {
         final String checkpoint;
-        final List<LearnerCalls> answering = new ArrayList<>();
+        final List<SnapshotCalls> answering = new ArrayList<>();
         Newest newest = new Newest(0, Duration.ZERO);
 
         @Nullable
-        LearnerCalls holder;
+        SnapshotCalls holder;
 
         /** Why a learner that may have a snapshot has not said so. */
         @Nullable
@@ -88,7 +89,7 @@ public final class SnapshotStore {
             return this;
         }
 
-        LearnerCalls.@Nullable Loaded load() throws IOException, InterruptedException {
+        SnapshotCalls.@Nullable Loaded load() throws IOException, InterruptedException {
             return holder == null ? null : holder.loadSnapshot(checkpoint, newest.instance());
         }
     }
@@ -118,7 +119,7 @@ public final class SnapshotStore {
         List<String> sideBySide(List<Callable<String>> tasks) throws InterruptedException;
     }
 
-    private final Learners learners;
+    private final Supplier<? extends List<? extends SnapshotCalls>> learners;
     private final Waiting waiting;
     private final String name;
     private final String snapshots;
@@ -126,10 +127,11 @@ public final class SnapshotStore {
     private volatile boolean areDiskless;
 
     public SnapshotStore(Learners learners, String name) {
-        this(learners, name, Waiting.THREADS);
+        this(learners::all, name, Waiting.THREADS);
     }
 
-    public SnapshotStore(Learners learners, String name, Waiting waiting) {
+    /** @param learners gives the present learners, of which there is at least one */
+    public SnapshotStore(Supplier<? extends List<? extends SnapshotCalls>> learners, String name, Waiting waiting) {
         this.learners = learners;
         this.waiting = waiting;
         this.name = name;
@@ -146,7 +148,7 @@ public final class SnapshotStore {
     public Found newest() throws IOException, InterruptedException {
         Answers first = askAll().requireAny();
         Answers answers = first.holder == null ? ask(first.answering, name).requireAny() : first;
-        LearnerCalls.Loaded loaded = answers.load();
+        SnapshotCalls.Loaded loaded = answers.load();
         Set<String> skipped = skips(first.answering);
         if (loaded != null) {
             return new Found(
@@ -167,12 +169,12 @@ public final class SnapshotStore {
                         + (kept ? "'" : "', since learners keep none (paxos.learner.storage=memory)")
                         + ": the object's state cannot be rebuilt"
                         + (kept ? ". If the object is new, declare that once with this call: "
-                                + learners.get(0).howToStore(name, NEW_OBJECT) : ""));
+                                + learners.get().getFirst().howToStore(name, NEW_OBJECT) : ""));
     }
 
     /** Returns the positions of the entries that operators have had skipped, as some learners know them. */
-    Set<String> skips(List<LearnerCalls> asked) throws IOException, InterruptedException {
-        LearnerCalls.Loaded listed = ask(asked, skips).requireAny().load();
+    Set<String> skips(List<? extends SnapshotCalls> asked) throws IOException, InterruptedException {
+        SnapshotCalls.Loaded listed = ask(asked, skips).requireAny().load();
         return listed == null ? Set.of()
                 : Set.copyOf(new String(listed.state(), StandardCharsets.UTF_8).lines().toList());
     }
@@ -190,22 +192,22 @@ public final class SnapshotStore {
     }
 
     private Answers askAll() throws InterruptedException {
-        List<LearnerCalls> all = learners.all();
+        List<? extends SnapshotCalls> all = learners.get();
         Answers answers = ask(all, snapshots);
         areDiskless = answers.diskless == all.size();
         return answers;
     }
 
-    private static Answers ask(List<LearnerCalls> asked, String checkpoint) throws InterruptedException {
+    private static Answers ask(List<? extends SnapshotCalls> asked, String checkpoint) throws InterruptedException {
         Answers answers = new Answers(checkpoint);
-        for (LearnerCalls learner : asked) {
+        for (SnapshotCalls learner : asked) {
             try {
-                LearnerCalls.Newest answer = learner.newestSnapshot(checkpoint);
-                if (answer instanceof LearnerCalls.Newest.Has has && has.instance() > answers.newest.instance()) {
+                SnapshotCalls.Newest answer = learner.newestSnapshot(checkpoint);
+                if (answer instanceof SnapshotCalls.Newest.Has has && has.instance() > answers.newest.instance()) {
                     answers.newest = new Newest(has.instance(), has.age());
                     answers.holder = learner;
                 }
-                answers.diskless += answer instanceof LearnerCalls.Newest.KeepsNothing ? 1 : 0;
+                answers.diskless += answer instanceof SnapshotCalls.Newest.KeepsNothing ? 1 : 0;
                 answers.answering.add(learner);
             } catch (IOException e) {
                 answers.silent = learner + ": " + e;
@@ -216,7 +218,7 @@ public final class SnapshotStore {
 
     /** Returns whether a learner still has the log from its first instance on. */
     private boolean isLogWhole() throws InterruptedException {
-        for (LearnerCalls learner : learners.all()) {
+        for (SnapshotCalls learner : learners.get()) {
             try {
                 if (learner.firstInstance() <= 1) {
                     return true;
@@ -249,7 +251,7 @@ public final class SnapshotStore {
     /** Learners are called side by side, so that one which is silent delays no other. */
     private void storeAtAll(String checkpoint, LogId log, long instance, byte[] bytes)
             throws IOException, InterruptedException {
-        List<Callable<String>> calls = learners.all().stream()
+        List<Callable<String>> calls = learners.get().stream()
                 .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, log, instance, bytes)).toList();
         List<String> refusals = waiting.sideBySide(calls);
         if (!refusals.contains("")) {
@@ -258,7 +260,7 @@ public final class SnapshotStore {
     }
 
     /** Returns why a learner has not taken a checkpoint; empty if it has. */
-    private String storeAt(LearnerCalls learner, String checkpoint, LogId log, long instance, byte[] bytes)
+    private String storeAt(SnapshotCalls learner, String checkpoint, LogId log, long instance, byte[] bytes)
             throws InterruptedException {
         String refusal = "";
         // A copy may be ahead of a learner for a moment, and a learner stores one checkpoint at a time.
