@@ -249,7 +249,11 @@ public final class Locks implements AutoCloseable {
 
     void release(Lease lease) {
         held.remove(lease);
-        var unused = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
+        try {
+            var unused = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
+        } catch (SynodException ignored) {
+            // The copy has stopped, and has reported that. The lease will run out by itself.
+        }
     }
 
     /** Releases all locks that were acquired through this {@code Locks} object, and closes the object. */

@@ -3,6 +3,7 @@ package io.synod.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.Synod;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import java.time.Duration;
@@ -16,6 +17,18 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @SynodTest(members = 3)
 class LateLockTests {
+
+    @Test
+    void aLeaseCanBeClosedAfterItsCopyHasStopped(TestCluster cluster) throws InterruptedException {
+        Synod synod = cluster.connectBeside(0);
+        Locks locks = new Locks(synod, "stopped");
+        Lease lease = locks.acquire("key");
+        synod.close();
+
+        locks.close();
+
+        assertThat(lease.isOver()).isTrue();
+    }
 
     @Test
     void whoHearsTooLateOfALockWaitsForItAgain(TestCluster cluster) throws Exception {
