@@ -1,5 +1,6 @@
 package io.synod.internal.replicate;
 
+import io.synod.protocol.LogId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -9,6 +10,7 @@ public final class Call extends CompletableFuture<CallResult> {
     private final AtomicBoolean taken = new AtomicBoolean();
     private Runnable ended = () -> {};
     private volatile long instance = Long.MAX_VALUE;
+    private volatile LogId log = LogId.UNKNOWN;
 
     /** Returns true only once: to the thread that submits the command, or to a caller that gave up before that. */
     boolean take() {
@@ -16,8 +18,14 @@ public final class Call extends CompletableFuture<CallResult> {
     }
 
     /** Says where the command was decided. */
-    void decided(long where) {
+    void decided(LogId of, long where) {
+        log = of;
         instance = where;
+    }
+
+    /** Returns the log in which the command was decided; unknown until it is. */
+    LogId log() {
+        return log;
     }
 
     /** Returns whether the command is known to be part of the state at an instance. */

@@ -1,6 +1,7 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
+import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -44,8 +45,8 @@ public final class CopyCalls {
     public void onOutcome(long number, Call call, ValueOutcome outcome) {
         Failure failure = Failure.of(outcome);
         if (outcome instanceof ValueOutcome.Decided decided) {
-            call.decided(decided.instance());
-            failure = machine.whyUnanswered(decided.instance());
+            call.decided(decided.log(), decided.instance());
+            failure = progress.hasLeft(decided.log()) ? ofFormerLog() : machine.whyUnanswered(decided.instance());
         }
         if (failure != null) {
             fail(number, failure);
@@ -61,7 +62,7 @@ public final class CopyCalls {
                     call.complete(result);
                 }
             }
-            case CopyEffect.Applied applied -> progress.reach(applied.log(), applied.instance());
+            case CopyEffect.Applied applied -> reach(applied.log(), applied.instance());
             case CopyEffect.Fail(long number, Failure why) -> fail(number, why);
             case CopyEffect.FailThrough(long instance, Failure why) -> calls.forEach((number, call) -> {
                 if (call.isWithin(instance)) {
@@ -75,6 +76,23 @@ public final class CopyCalls {
                 gate.end(why);
             }
         }
+    }
+
+    private void reach(LogId log, long instance) {
+        boolean isOtherLog = !log.equals(progress.log());
+        progress.reach(log, instance);
+        if (isOtherLog) {
+            calls.forEach((number, call) -> {
+                if (progress.hasLeft(call.log())) {
+                    fail(number, ofFormerLog());
+                }
+            });
+        }
+    }
+
+    private static Failure ofFormerLog() {
+        return new Failure.OutcomeUnknown(
+                "the command was decided in a log that a recovery has replaced, and the new log may lack it");
     }
 
     /** Fails a call, unless it has its result. */

@@ -104,6 +104,16 @@ final class CopyEntries implements ObjectMachine.Observer {
         return applied;
     }
 
+    /** Returns the log of that instance; unknown before anything was applied. */
+    LogId appliedLog() {
+        return appliedLog;
+    }
+
+    /** Returns whether the copy has yet to reach the instance at which the log ended when the copy started. */
+    boolean isReplaying() {
+        return applied < replayed;
+    }
+
     /**
      * Says that a log was applied up to an instance, and returns whether that instance is new. A log that continues the
      * former one may name an instance that was applied already.
@@ -120,7 +130,7 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     /** Returns whether the copy has its state, and all that it replays. */
     boolean isCurrent() {
-        return isLoaded && wrongAt == 0 && applied >= replayed;
+        return isLoaded && wrongAt == 0 && !isReplaying();
     }
 
     /** Says that the state is wrong at an instance, and must be loaded again. */

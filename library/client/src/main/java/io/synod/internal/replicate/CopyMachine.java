@@ -168,9 +168,10 @@ public final class CopyMachine {
         return watch.isReady() && parts.status().whyStopped() == null;
     }
 
-    /** Says where the log ends. What stands up to there is replayed, and what follows happens while this copy runs. */
-    public void onPresent(long last) {
+    /** Says where a log ends. What stands up to there is replayed, and what follows happens while this copy runs. */
+    public void onPresent(LogId log, long last) {
         entries.beginAfter(last);
+        watch.onPresent(log);
         parts.emit(new CopyEffect.Wake());
     }
 

@@ -5,15 +5,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks how far a copy has applied the log, and wakes the queries that wait for it. Thread-safe. */
 public final class CopyProgress {
 
-    private record Waiting(long instance, CompletableFuture<Long> reached) {}
+    private record Waiting(LogId log, long instance, CompletableFuture<Long> reached) {}
 
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(Comparator.comparingLong(Waiting::instance));
+
+    /** The copy has gone on from these logs to another log. That log may never have their later instances. */
+    private final Set<LogId> left = ConcurrentHashMap.newKeySet();
+
     private volatile long applied;
     private volatile LogId log = LogId.UNKNOWN;
     private @Nullable RuntimeException failure;
@@ -33,13 +39,29 @@ public final class CopyProgress {
 
     /** Says that a log was applied up to an instance, which is 0 while the copy loads another state. */
     void reach(LogId of, long instance) {
-        if (!of.equals(log)) {
-            log = of;
-        }
+        List<Waiting> ofFormerLog = of.equals(log) ? List.of() : enter(of);
         applied = instance;
         for (Waiting query : takeThrough(instance)) {
             query.reached().complete(instance);
         }
+        ofFormerLog.forEach(query -> query.reached().complete(instance));
+    }
+
+    /** Goes on to another log, and removes the queries that wait for an instance of the former log. */
+    private synchronized List<Waiting> enter(LogId next) {
+        if (log.isKnown()) {
+            left.add(log);
+        }
+        left.remove(next);
+        log = next;
+        List<Waiting> taken = waiting.stream().filter(query -> hasLeft(query.log())).toList();
+        waiting.removeAll(taken);
+        return taken;
+    }
+
+    /** Returns whether the copy has gone on from a log to another log. */
+    boolean hasLeft(LogId former) {
+        return left.contains(former);
     }
 
     /**
@@ -55,18 +77,18 @@ public final class CopyProgress {
     }
 
     /**
-     * Returns a future that is completed when the copy has reached the instance. Its value is the instance that the
-     * copy has then.
+     * Returns a future that is completed when the copy has reached the instance, or has left the instance's log. Its
+     * value is the instance that the copy has then.
      */
-    CompletableFuture<Long> reached(long instance) {
+    CompletableFuture<Long> reached(LogId of, long instance) {
         CompletableFuture<Long> reached = new CompletableFuture<>();
         synchronized (this) {
             if (failure != null) {
                 reached.completeExceptionally(failure);
                 return reached;
             }
-            if (instance > applied) {
-                waiting.add(new Waiting(instance, reached));
+            if (instance > applied && !hasLeft(of)) {
+                waiting.add(new Waiting(of, instance, reached));
                 return reached;
             }
         }

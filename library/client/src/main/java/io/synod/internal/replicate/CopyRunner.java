@@ -207,7 +207,7 @@ final class CopyRunner {
     private void askPresent() {
         var unused = points.get().whenComplete((point, failure) -> {
             if (failure == null) {
-                tell(copy -> copy.onPresent(point.instance()));
+                tell(copy -> copy.onPresent(point.logId(), point.instance()));
                 present.complete(null);
             } else {
                 tell(CopyMachine::onPresentUnknown);

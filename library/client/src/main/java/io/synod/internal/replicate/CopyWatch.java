@@ -2,6 +2,7 @@ package io.synod.internal.replicate;
 
 import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
+import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,10 @@ final class CopyWatch {
     private @Nullable Failure unfit;
     private @Nullable Notice proposal;
     private boolean asksPresent;
+
+    /** Acceptors have said where this log ends. It is unknown while a question is open. */
+    private LogId presentLog = LogId.UNKNOWN;
+
     private boolean isDefining;
     private boolean isTicking;
     private long definedNanos;
@@ -66,6 +71,10 @@ final class CopyWatch {
         return unfit;
     }
 
+    void onPresent(LogId log) {
+        presentLog = log;
+    }
+
     void onPresentUnknown() {
         asksPresent = false;
     }
@@ -81,8 +90,9 @@ final class CopyWatch {
     }
 
     void tick(long now) {
-        if (!asksPresent) {
+        if (!asksPresent || awaitsEndOfOtherLog()) {
             asksPresent = true;
+            presentLog = LogId.UNKNOWN;
             parts.emit(new CopyEffect.AskPresent());
         }
         watchEntry(now);
@@ -102,6 +112,12 @@ final class CopyWatch {
         if (now - entries.errorNanos() > WARNING_NANOS) {
             parts.status().clear(CopyStatus.Concern.ERROR);
         }
+    }
+
+    /** After a recovery the log that the copy reads may never reach the instance at which the former log ended. */
+    private boolean awaitsEndOfOtherLog() {
+        LogId read = entries.appliedLog();
+        return entries.isReplaying() && presentLog.isKnown() && read.isKnown() && !read.equals(presentLog);
     }
 
     private void act(long now) {

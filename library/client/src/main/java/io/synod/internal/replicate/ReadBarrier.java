@@ -47,8 +47,9 @@ public final class ReadBarrier {
     }
 
     private CompletableFuture<Long> pass(long endNanos) {
-        return points.get().thenCompose(point -> progress.reached(point.instance())
-                .thenCompose(applied -> applied == 0 || point.logId().equals(progress.log())
+        return points.get().thenCompose(point -> progress.reached(point.logId(), point.instance())
+                .thenCompose(applied -> applied >= point.instance()
+                        && (applied == 0 || point.logId().equals(progress.log()))
                         ? CompletableFuture.completedFuture(applied)
                         : passLater(point, endNanos)));
     }

@@ -8,23 +8,27 @@ import org.junit.jupiter.api.Test;
 
 class CopyProgressTests {
 
+    private static final LogId LOG = new LogId(1);
+
     private final CopyProgress progress = new CopyProgress();
 
     @Test
     void aQueryThatBeginsWhileOthersFailStillGetsItsAnswer() {
-        CompletableFuture<Long> next = progress.reached(5).exceptionallyCompose(_ -> progress.reached(6));
+        CompletableFuture<Long> next =
+                progress.reached(LOG, 5).exceptionallyCompose(_ -> progress.reached(LOG, 6));
 
         progress.failWaiting(new IllegalStateException("the copy is stuck"));
-        progress.reach(new LogId(1), 6);
+        progress.reach(LOG, 6);
 
         assertThat(next).isCompletedWithValue(6L);
     }
 
     @Test
     void aQueryIsAnsweredOutsideTheLock() {
-        CompletableFuture<Boolean> wasLocked = progress.reached(5).thenApply(_ -> Thread.holdsLock(progress));
+        CompletableFuture<Boolean> wasLocked =
+                progress.reached(LOG, 5).thenApply(_ -> Thread.holdsLock(progress));
 
-        progress.reach(new LogId(1), 5);
+        progress.reach(LOG, 5);
 
         assertThat(wasLocked).isCompletedWithValue(false);
     }

@@ -122,7 +122,7 @@ final class OneThreadCopies {
                         decide(notice);
                     }
                 }
-                case CopyEffect.AskPresent _ -> machine.onPresent(log.size());
+                case CopyEffect.AskPresent _ -> machine.onPresent(LOG, log.size());
                 case CopyEffect.AskNewestSnapshot _ -> machine.onNewestSnapshot(newest());
                 case CopyEffect.VerifySnapshot(ObjectMachine.Saved saved) -> {
                     saved.check().run();

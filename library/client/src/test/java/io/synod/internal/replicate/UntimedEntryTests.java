@@ -52,7 +52,7 @@ class UntimedEntryTests {
 
     @BeforeEach
     void define() {
-        machine.onPresent(0);
+        machine.onPresent(new LogId(7), 0);
         var _ = machine.onOpened();
         apply(THEN, layout.write(OTHER_COPY, new Notice.Define(copy.schema())));
     }

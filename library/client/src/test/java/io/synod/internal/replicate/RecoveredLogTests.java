@@ -1,0 +1,118 @@
+package io.synod.internal.replicate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.Command;
+import io.synod.MachineRig;
+import io.synod.internal.Failure;
+import io.synod.learner.ReadPoint;
+import io.synod.protocol.LogId;
+import io.synod.submission.ValueOutcome;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A copy has read 40 instances of a log that has 100. A recovery keeps 60 of them, and the new log is quiet. Nothing
+ * may wait for an instance of the former log then.
+ */
+class RecoveredLogTests {
+
+    private static final LogId FORMER = new LogId(1);
+    private static final LogId RECOVERED = new LogId(2);
+
+    interface Bell {
+        @Command
+        void ring();
+    }
+
+    static final class Silent implements Bell {
+        @Override
+        public void ring() {}
+    }
+
+    private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new Silent()).machine().copy();
+    private final CopyMachine machine =
+            new CopyMachine("bell", 1, copy, 1_000, () -> 0, new SplittableRandom(1), StateAccess.DIRECT);
+    private final CopyCalls calls = new CopyCalls(machine, () -> 0);
+    private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+    private ReadPoint end = new ReadPoint(1, FORMER, 100);
+
+    @BeforeEach
+    void readTheBeginning() {
+        var _ = machine.start();
+        var _ = machine.onFound(new SnapshotStore.Found(null, Set.of(), true));
+        var _ = machine.onOpened();
+        machine.onValue(FORMER, 1, 0, 0,
+                ByteBuffer.wrap(new MachineEntry("bell").write(2, new Notice.Define(copy.schema()))));
+        machine.onComplete(FORMER, 41);
+        tick();
+    }
+
+    private void tick() {
+        machine.tick();
+        for (CopyEffect effect : machine.takeEffects()) {
+            if (effect instanceof CopyEffect.ForCalls forCalls) {
+                calls.carryOut(forCalls);
+            } else if (effect instanceof CopyEffect.AskPresent) {
+                machine.onPresent(end.logId(), end.instance());
+            }
+        }
+    }
+
+    private void recover() {
+        end = new ReadPoint(2, RECOVERED, 60);
+        machine.onComplete(RECOVERED, 61);
+        tick();
+    }
+
+    private Call decidedIn(LogId log, long number) {
+        Call call = new Call();
+        calls.add(number, call);
+        calls.onOutcome(number, call, new ValueOutcome.Decided(log, 90, 0));
+        return call;
+    }
+
+    private static void assertUnknown(Call call) {
+        assertThat(call).failsWithin(Duration.ZERO).withThrowableThat()
+                .withCauseInstanceOf(Failure.OutcomeUnknown.class);
+    }
+
+    @Test
+    void aCommandOfTheFormerLogEndsWithAnUnknownOutcome() {
+        Call dropped = decidedIn(FORMER, 1);
+        Call kept = decidedIn(RECOVERED, 2);
+        assertThat(dropped).isNotDone();
+        recover();
+        assertUnknown(dropped);
+        assertThat(kept).isNotDone();
+    }
+
+    @Test
+    void soDoesACommandWhoseOutcomeComesLate() {
+        recover();
+        assertUnknown(decidedIn(FORMER, 1));
+    }
+
+    @Test
+    void aQueryAsksTheAcceptorsOfTheNewLog() {
+        CompletableFuture<Long> query =
+                new ReadBarrier(() -> CompletableFuture.completedFuture(end), calls.progress(), () -> 0, later::add)
+                        .pass();
+        recover();
+        later.forEach(Runnable::run);
+        assertThat(query).isCompletedWithValue(60L);
+    }
+
+    @Test
+    void aCopyThatHasJustStartedBecomesReady() {
+        recover();
+        tick();
+        assertThat(machine.isReady()).isTrue();
+    }
+}
