@@ -103,7 +103,7 @@ public final class SynodCommand implements Runnable {
      * Returns a command line that has what these arguments need. Reading the options of every command, and opening the
      * jar of the tools, takes time that a single command of this jar need not spend.
      */
-    static CommandLine commandLineFor(String... args) {
+    public static CommandLine commandLineFor(String... args) {
         for (Class<?> command : COMMANDS) {
             if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])
                     && command != HelpCommand.class) {

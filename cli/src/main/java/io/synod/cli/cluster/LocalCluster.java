@@ -2,8 +2,6 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cluster.ClusterTiming;
-import io.synod.protocol.NodeType;
-import io.synod.protocol.RoleType;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -28,18 +26,19 @@ public final class LocalCluster {
     private static final List<String> PLANNED = List.of("PAXOS_CLUSTER_", "PAXOS_QUORUM_PHASE", "PAXOS_ROLE",
             "PAXOS_ID", "PAXOS_TRANSPORT_PORT", "PAXOS_SECURITY_KEY", ClusterTiming.ENVIRONMENT);
 
-    private final Installation installation;
     private final DataDirectory data;
-    private final ClusterPlan plan;
-    private final @Nullable ClassArchive archive;
+    private final Launch launch;
 
     /** @param archive what starts are speeded up with; null to do without */
     public LocalCluster(Installation installation, DataDirectory data, ClusterPlan plan,
             @Nullable ClassArchive archive) {
-        this.installation = installation;
+        this(data, new ServiceLaunch(installation, data, plan, archive));
+    }
+
+    /** Makes a cluster whose processes need not be the usual services. */
+    public LocalCluster(DataDirectory data, Launch launch) {
         this.data = data;
-        this.plan = plan;
-        this.archive = archive;
+        this.launch = launch;
     }
 
     /** Returns a short random text, for names and tokens. */
@@ -71,7 +70,9 @@ public final class LocalCluster {
         String token = randomHex(8);
         Path log = data.logFile(service);
         Files.createDirectories(log.getParent());
-        ProcessBuilder builder = new ProcessBuilder(command(service, token))
+        List<String> command = new ArrayList<>(detached());
+        command.addAll(launch.command(service, token));
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(data.path().toFile())
                 .redirectErrorStream(true)
                 .redirectInput(Redirect.from(new File("/dev/null")))
@@ -86,44 +87,6 @@ public final class LocalCluster {
     static boolean isOfPlan(String variable) {
         String name = variable.toUpperCase(Locale.ROOT);
         return PLANNED.stream().anyMatch(name::startsWith);
-    }
-
-    private List<String> command(ServiceName service, String token) {
-        List<String> command = new ArrayList<>(detached());
-        command.add(Installation.java().toString());
-        command.add("-Dsynod.service=" + service);
-        command.add("-Dsynod.token=" + token);
-        if (archive != null) {
-            command.add("-XX:AOTCache=" + archive.file());
-        }
-        command.addAll(JvmFlags.service(System.getenv(JvmFlags.ENVIRONMENT)));
-        command.addAll(List.of("-cp", installation.classPath(service.type(), archive)));
-        command.add(installation.applicationClass(service.type()));
-        command.add("--spring.config.additional-location=" + data.planFile().toUri());
-        command.add("--paxos.id=" + service.id());
-        command.add("--server.port=" + plan.httpPort(service));
-        if (plan.sealed()) {
-            command.add("--paxos.security.key-file=" + data.keyFile(service.type()));
-        }
-        if (service.type() == NodeType.CLIENT) {
-            command.add("--paxos.transport.port=" + plan.udpPort(service));
-        }
-        if (service.type().hosts(RoleType.ACCEPTOR)) {
-            command.add("--paxos.acceptor.data-directory=" + data.storeDirectory(service));
-        }
-        if (service.type().hosts(RoleType.LEARNER) && service.type() != NodeType.CLIENT) {
-            int clientPort = plan.httpPort(ClusterPlan.CLIENT_SERVICE);
-            if (plan.hasClientService()) {
-                command.add("--paxos.learner.client-services=" + ClusterPlan.HOST + ":" + clientPort);
-            } else if (service.id() == 0) {
-                command.add("--paxos.client.http-port=" + clientPort);
-            }
-            command.add("--paxos.learner.data-directory=" + data.learnerDirectory(service));
-        }
-        if (plan.isTrimmer(service)) {
-            command.add("--paxos.learner.can-trim=true");
-        }
-        return command;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.synod.distribution;
 
 import io.synod.cli.CompletionCommand;
+import io.synod.cli.SynodCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ public final class Programs {
             }
             programs.addProgram("cli", version);
             programs.addProgram("simulation", version);
-            programs.addProgram("torture", version);
+            programs.addTorture(version);
             Files.copy(root.resolve("cli/src/main/resources/io/synod/cli/cluster/service.options"),
                     folder.resolve("lib/service.options"));
             Files.writeString(Files.createDirectory(folder.resolve("completion")).resolve("synod.bash"),
@@ -90,15 +91,35 @@ public final class Programs {
      */
     private void addProgram(String program, String version) throws IOException {
         Path packaged = onClassPath("synod-" + program + "-" + version + ".jar");
-        try (JarFile jar = new JarFile(packaged.toFile())) {
-            for (String name : jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH).split(" ")) {
-                Path library = onClassPath(name);
-                CRC32 checksum = new CRC32();
-                checksum.update(Files.readAllBytes(library));
-                addLibrary(name, checksum.getValue(), Files.newInputStream(library));
-            }
+        for (String name : libraries(packaged)) {
+            addLibrary(name);
         }
         Files.write(lib.resolve("synod-" + program + ".jar"), Files.readAllBytes(packaged));
+    }
+
+    /** The torture depends on the command line, which the folder already has under the name of a program. */
+    private void addTorture(String version) throws IOException {
+        Path packaged = onClassPath("synod-torture-" + version + ".jar");
+        List<String> names = new ArrayList<>(libraries(packaged));
+        names.remove("synod-cli-" + version + ".jar");
+        for (String name : names) {
+            addLibrary(name);
+        }
+        names.addFirst("synod-cli.jar");
+        Jars.program(packaged, lib.resolve("synod-torture.jar"), SynodCommand.class.getName(), names);
+    }
+
+    private static List<String> libraries(Path packaged) throws IOException {
+        try (JarFile jar = new JarFile(packaged.toFile())) {
+            return List.of(jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH).split(" "));
+        }
+    }
+
+    private void addLibrary(String name) throws IOException {
+        Path library = onClassPath(name);
+        CRC32 checksum = new CRC32();
+        checksum.update(Files.readAllBytes(library));
+        addLibrary(name, checksum.getValue(), Files.newInputStream(library));
     }
 
     /**

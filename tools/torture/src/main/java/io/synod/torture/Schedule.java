@@ -1,108 +1,181 @@
 package io.synod.torture;
 
+import io.synod.cli.cluster.ServiceName;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
 import io.synod.torture.Fault.Kind;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The faults of a run, by when they begin. They follow only from the seed, the time and the names of the processes;
- * what a machine does not allow, or what does not fit when its time has come, is left out then.
+ * Draws the faults of a run. They follow only from the seed, the time and the founding processes.
+ *
+ * <p>Disturbances and procedures each come in rounds, and a round has every kind in a random order. The first rounds
+ * are dense, so that a short run meets many kinds. Later rounds leave more time between faults, above all between those
+ * that start processes, because starting a JVM is what a torture spends most of its processor time on.
  */
 final class Schedule {
 
-    private static final int FIRST_MILLIS = 2_000;
-    private static final int GAP_MILLIS_MIN = 300;
-    private static final int GAP_MILLIS_MAX = 5_000;
-    private static final int TIME_MILLIS_MIN = 200;
-    private static final int TIME_MILLIS_MAX = 6_000;
+    /** The bounds of a time, in milliseconds. */
+    private record Span(long min, long max) {}
+
+    private static final long FIRST_MILLIS = 1_000;
+    /** No fault is due this close to the end. */
+    private static final long LAST_MILLIS = 2_000;
+    private static final Span FIRST_DISTURBANCE_GAP = new Span(500, 2_000);
+    private static final Span DISTURBANCE_GAP = new Span(1_000, 14_000);
+    private static final Span FIRST_PROCEDURE_GAP = new Span(4_000, 12_000);
+    private static final Span PROCEDURE_GAP = new Span(40_000, 80_000);
+    private static final Span DISTURBANCE = new Span(200, 6_000);
+    /** A partition outlasts an election, and often the deadlines of calls. */
+    private static final Span PARTITION = new Span(2_000, 15_000);
+    private static final Span HANG = new Span(15_000, 45_000);
     private static final int LOSS_PERCENT_MAX = 40;
-    /** The kinds are drawn by weight: a kind that is named twice comes twice as often. */
-    private static final List<Kind> KINDS =
-            List.of(Kind.KILL, Kind.KILL, Kind.KILL, Kind.PAUSE, Kind.PAUSE, Kind.SLOW, Kind.CUT_IN,
-                    Kind.CUT_OUT, Kind.CUT_LINK, Kind.CUT_LINK, Kind.LOSS, Kind.LOSS, Kind.FILL, Kind.WIPE,
-                    Kind.REPLACE, Kind.REPLACE);
-    private static final int KILL_ALL_EVERY = 30;
+    private static final int ROUNDS_A_KILL_ALL = 4;
+
+    private static final List<Kind> DISTURBANCES = List.of(Kind.KILL, Kind.PAUSE, Kind.HANG, Kind.SLOW, Kind.CUT_IN,
+            Kind.CUT_OUT, Kind.CUT_LINK, Kind.PARTITION, Kind.LOSS, Kind.FILL);
+    /** These disturbances cost nothing, so all rounds but the first have them twice. */
+    private static final List<Kind> CHEAP = List.of(Kind.PAUSE, Kind.CUT_LINK, Kind.PARTITION, Kind.LOSS);
+    /** A round begins with a backup, and has these sequences in a random order. */
+    private static final List<List<Kind>> PROCEDURES =
+            List.of(List.of(Kind.WIPE), List.of(Kind.REPLACE), List.of(Kind.REPLACE_LOST), List.of(Kind.RECOVER),
+                    List.of(Kind.BACKUP, Kind.RESTORE), List.of(Kind.RESTORE_OLDER, Kind.RESTORE_AGAIN));
 
     private final SplittableRandom random;
-    private final List<String> acceptors;
-    private final List<String> keepers = new ArrayList<>();
-    private final List<String> voters = new ArrayList<>();
-    private final List<String> others;
-    /** These processes may be exchanged: all but the acceptor that has a disk of its own. */
-    private final List<String> movable = new ArrayList<>();
-    private final String small;
+    private final List<ServiceName> founders;
+    private final List<Fault> faults = new ArrayList<>();
+    private long atMillis = FIRST_MILLIS;
 
-    private Schedule(long seed, List<String> acceptors, List<String> proposers, List<String> learners,
-            List<String> others) {
-        this.random = new SplittableRandom(seed);
-        this.acceptors = acceptors;
-        this.others = others;
-        this.small = acceptors.getLast();
-        keepers.addAll(acceptors);
-        keepers.addAll(learners);
-        voters.addAll(acceptors);
-        voters.addAll(proposers);
-        movable.addAll(acceptors.subList(0, acceptors.size() - 1));
-        movable.addAll(proposers);
-        movable.addAll(learners);
+    private Schedule(SplittableRandom random, List<ServiceName> founders) {
+        this.random = random;
+        this.founders = founders;
     }
 
     /**
-     * Draws the faults of a run.
+     * Draws the faults of a run, in the order in which they are due.
      *
-     * @param seed what they follow from
-     * @param millis when all are over
-     * @param acceptors the names of the acceptors; the disk of the last one is small
-     * @param proposers the names of the proposers
-     * @param learners the names of the learners, which may lose what they keep as acceptors may
-     * @param others the names of those that may be harmed beside
+     * @param millis how long the run lasts
+     * @param founders the processes with which the cluster begins
      */
-    static List<Fault> draw(long seed, long millis, List<String> acceptors, List<String> proposers,
-            List<String> learners, List<String> others) {
-        Schedule schedule = new Schedule(seed, acceptors, proposers, learners, others);
-        List<Fault> faults = new ArrayList<>();
-        long at = FIRST_MILLIS;
-        while (at + TIME_MILLIS_MAX < millis) {
-            faults.add(schedule.draw(at));
-            at += schedule.random.nextLong(GAP_MILLIS_MIN, GAP_MILLIS_MAX);
+    static List<Fault> draw(long seed, long millis, List<ServiceName> founders) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Schedule disturbances = new Schedule(random.split(), founders);
+        for (int round = 0; disturbances.atMillis < millis; round++) {
+            disturbances.drawDisturbances(round);
         }
-        return List.copyOf(faults);
+        Schedule procedures = new Schedule(random.split(), founders);
+        for (int round = 0; procedures.atMillis < millis; round++) {
+            procedures.drawProcedures(round);
+        }
+        List<Fault> all = new ArrayList<>(disturbances.faults);
+        all.addAll(procedures.faults);
+        return all.stream().filter(fault -> fault.atMillis() < millis - LAST_MILLIS)
+                .sorted(Comparator.comparingLong(Fault::atMillis)).toList();
     }
 
-    private Fault draw(long at) {
-        long time = random.nextLong(TIME_MILLIS_MIN, TIME_MILLIS_MAX);
-        if (random.nextInt(KILL_ALL_EVERY) == 0) {
-            return new Fault(at, time / 4, Kind.KILL_ALL, Fault.ALL, Fault.ALL, 0);
+    /** Returns the acceptor whose disk is small. That disk is mounted, so the acceptor is never replaced. */
+    static ServiceName lasting(List<ServiceName> founders) {
+        return founders.stream().filter(service -> service.type().hosts(RoleType.ACCEPTOR)).toList().getLast();
+    }
+
+    private void drawDisturbances(int round) {
+        List<Kind> kinds = new ArrayList<>(DISTURBANCES);
+        if (round > 0) {
+            kinds.addAll(CHEAP);
         }
-        Kind kind = KINDS.get(random.nextInt(KINDS.size()));
-        String victim = victim();
+        Collections.shuffle(kinds, random);
+        if (round % ROUNDS_A_KILL_ALL == 1) {
+            kinds.add(random.nextInt(kinds.size() / 2), Kind.KILL_ALL);
+        }
+        for (Kind kind : kinds) {
+            faults.add(disturbance(kind));
+            atMillis += within(round == 0 ? FIRST_DISTURBANCE_GAP : DISTURBANCE_GAP);
+        }
+    }
+
+    private Fault disturbance(Kind kind) {
+        long millis = within(kind == Kind.HANG ? HANG : kind == Kind.PARTITION ? PARTITION : DISTURBANCE);
+        boolean leader = random.nextInt(3) == 0;
+        ServiceName victim = anyOf(leader ? with(RoleType.PROPOSER) : founders);
         return switch (kind) {
-            case KILL, KILL_ALL, PAUSE, SLOW, CUT_IN, CUT_OUT -> new Fault(at, time, kind, victim, victim, 0);
-            case CUT_LINK -> new Fault(at, time, kind, victim, anyOf(voters), 0);
-            case LOSS -> new Fault(at, time, kind, Fault.ALL, Fault.ALL, 1 + random.nextInt(LOSS_PERCENT_MAX));
-            case FILL -> new Fault(at, time, kind, small, small, 0);
-            case WIPE -> {
-                String keeper = anyOf(keepers);
-                yield new Fault(at, time, kind, keeper, keeper, 0);
-            }
-            case REPLACE -> {
-                String member = anyOf(movable);
-                yield new Fault(at, time, kind, member, member, 0);
-            }
+            case KILL_ALL -> new Fault(atMillis, millis / 4, kind, false, List.of(), List.of(), 0);
+            case LOSS -> new Fault(atMillis, millis, kind, false, List.of(), List.of(),
+                    1 + random.nextInt(LOSS_PERCENT_MAX));
+            case FILL -> new Fault(atMillis, millis, kind, false, List.of(lasting(founders)), List.of(), 0);
+            case PARTITION -> new Fault(atMillis, millis, kind, random.nextBoolean(), minority(), List.of(), 0);
+            case CUT_LINK -> new Fault(atMillis, millis, kind, leader,
+                    List.of(victim, anyOf(without(with(RoleType.ACCEPTOR), victim))), List.of(), 0);
+            default -> new Fault(atMillis, millis, kind, leader, List.of(victim), List.of(), 0);
         };
     }
 
-    /** Draws the leader, an acceptor or another process, each with the same chance. */
-    private String victim() {
-        return switch (random.nextInt(3)) {
-            case 0 -> Fault.LEADER;
-            case 1 -> anyOf(acceptors);
-            default -> anyOf(others);
+    /** Draws one process of each role, beginning with the proposer, and sometimes the client-service. */
+    private List<ServiceName> minority() {
+        List<ServiceName> minority = new ArrayList<>();
+        for (RoleType role : List.of(RoleType.PROPOSER, RoleType.ACCEPTOR, RoleType.LEARNER)) {
+            if (minority.stream().noneMatch(service -> service.type().hosts(role))) {
+                minority.add(anyOf(with(role)));
+            }
+        }
+        if (random.nextInt(3) == 0) {
+            minority.addAll(ofType(NodeType.CLIENT));
+        }
+        return minority;
+    }
+
+    private void drawProcedures(int round) {
+        List<List<Kind>> sequences = new ArrayList<>(PROCEDURES);
+        Collections.shuffle(sequences, random);
+        sequences.addFirst(List.of(Kind.BACKUP));
+        for (Kind kind : sequences.stream().flatMap(List::stream).toList()) {
+            faults.add(new Fault(atMillis, 0, kind, false, victims(kind), hung(kind), 0));
+            atMillis += within(round == 0 || kind == Kind.BACKUP ? FIRST_PROCEDURE_GAP : PROCEDURE_GAP);
+        }
+    }
+
+    private List<ServiceName> victims(Kind procedure) {
+        List<ServiceName> members = founders.stream().filter(service -> service.type() != NodeType.CLIENT).toList();
+        return switch (procedure) {
+            case WIPE -> List.of(anyOf(members.stream().filter(member -> member.type() != NodeType.PROPOSER).toList()));
+            case REPLACE, REPLACE_LOST -> List.of(anyOf(without(members, lasting(founders))));
+            case RECOVER -> without(with(RoleType.ACCEPTOR), anyOf(with(RoleType.ACCEPTOR)));
+            default -> List.of();
         };
     }
 
-    private String anyOf(List<String> names) {
-        return names.get(random.nextInt(names.size()));
+    /** A recovery does without a silent proposer, but a restore needs an answer from every member. */
+    private List<ServiceName> hung(Kind procedure) {
+        List<ServiceName> candidates = new ArrayList<>(ofType(NodeType.CLIENT));
+        if (procedure == Kind.RECOVER) {
+            candidates.addAll(ofType(NodeType.PROPOSER));
+        }
+        // Recoveries are rarer than restores.
+        boolean hangs = random.nextInt(4) < (procedure == Kind.RECOVER ? 3 : 1);
+        return procedure.beginsLog() && hangs && !candidates.isEmpty() ? List.of(anyOf(candidates)) : List.of();
+    }
+
+    private List<ServiceName> with(RoleType role) {
+        return founders.stream().filter(service -> service.type() != NodeType.CLIENT && service.type().hosts(role))
+                .toList();
+    }
+
+    private List<ServiceName> ofType(NodeType type) {
+        return founders.stream().filter(service -> service.type() == type).toList();
+    }
+
+    private static List<ServiceName> without(List<ServiceName> services, ServiceName spared) {
+        return services.stream().filter(service -> !service.equals(spared)).toList();
+    }
+
+    private long within(Span span) {
+        return random.nextLong(span.min, span.max);
+    }
+
+    private ServiceName anyOf(List<ServiceName> services) {
+        return services.get(random.nextInt(services.size()));
     }
 }

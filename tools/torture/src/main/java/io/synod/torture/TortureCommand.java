@@ -1,14 +1,16 @@
 package io.synod.torture;
 
-import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.load.SoakLog;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
-import io.synod.protocol.NodeType;
+import io.synod.model.History;
 import io.synod.runtime.LoopUnavailableException;
+import io.synod.torture.FaultInjector.Means;
+import io.synod.torture.cluster.Hosts;
 import io.synod.torture.cluster.OwnCluster;
+import io.synod.torture.cluster.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -29,10 +31,11 @@ import picocli.CommandLine.Spec;
         description = {
                 "Injects faults into a temporary cluster under load, and checks what clients were told against what "
                         + "learners delivered.",
-                "The command kills and halts processes, cuts links, drops datagrams, fills a disk, wipes stores and "
-                        + "replaces members. Then it heals the cluster. The seed determines the faults. Cutting links "
-                        + "and dropping datagrams need root and iptables, and filling a disk needs root and loop "
-                        + "devices. Without those, these faults are skipped."
+                "The command kills, halts and hangs processes, cuts links, partitions the cluster, drops datagrams, "
+                        + "fills a disk, wipes stores and replaces hosts. It makes and restores backups, and recovers "
+                        + "from the loss of a quorum. Then it heals the cluster. The seed determines the faults. "
+                        + "Cuts, partitions and dropped datagrams need root and iptables, and filling a disk needs "
+                        + "root and loop devices. Without those, these faults are skipped."
         },
         exitCodeList = {
                 "0:nothing went wrong",
@@ -47,7 +50,7 @@ public final class TortureCommand implements Callable<Integer> {
     private static final List<String> PROPERTIES = List.of("paxos.acceptor.free-bytes-min=16MB",
             "paxos.learner.can-trim=true", "paxos.learner.trim-every=1000");
     private static final long VOLUME_BYTES = 256L << 20;
-    private static final long READY_SECONDS_MAX = 120;
+    private static final long READY_SECONDS_MAX = 600;
     private static final double MINUTES_MIN = 0.25;
     private static final double MINUTES_MAX = 24 * 60;
     private static final long MILLIS_A_MINUTE = 60_000;
@@ -59,6 +62,11 @@ public final class TortureCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "S",
             description = "The seed that determines the faults (default: a random seed, which is printed).")
     private @Nullable Long seed;
+
+    @Option(names = "--shape", paramLabel = "roles|replicas|embedded", defaultValue = "roles",
+            description = "Which processes the cluster has: a service for each role, three replicas, or three "
+                    + "applications with an embedded member each (default: ${DEFAULT-VALUE}).")
+    private Shape shape = Shape.ROLES;
 
     @Option(names = "--csv", paramLabel = "FILE",
             description = "Write statistics to this file every ten seconds: values, latencies, and each process' "
@@ -78,30 +86,37 @@ public final class TortureCommand implements Callable<Integer> {
         long chosen = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
         PrintWriter out = spec.commandLine().getOut();
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        OwnCluster cluster = OwnCluster.prepare("torture", 3, 2, 2, PROPERTIES, progress);
-        out.println("seed " + chosen + ", " + minutes + " minutes, files in " + cluster.directory());
+        boolean firewall = DatagramDrop.isPossible();
+        boolean groups = firewall && Partition.canCutHttp();
+        OwnCluster cluster = OwnCluster.prepare(shape, groups, PROPERTIES, progress);
+        out.println("seed " + chosen + ", " + minutes + " minutes, " + shape + ", files in " + cluster.directory());
         out.flush();
         try (OnSignal _ = OnSignal.undo(cluster::close)) {
-            return run(cluster, chosen, out);
+            return run(cluster, chosen, firewall, groups, out);
         }
     }
 
-    private int run(OwnCluster cluster, long chosen, PrintWriter out)
+    private int run(OwnCluster cluster, long chosen, boolean firewall, boolean groups, PrintWriter out)
             throws IOException, InterruptedException, LoopUnavailableException {
         long millis = Math.round(minutes * MILLIS_A_MINUTE);
-        boolean firewall = DatagramDrop.isPossible();
-        List<Fault> faults = schedule(cluster, chosen, millis);
-        print(faults, firewall, out);
-        Findings findings;
-        List<String> summary;
-        try (SmallVolume volume = volume(cluster, out);
+        Hosts hosts = new Hosts(cluster, shape);
+        History history = new History();
+        Findings findings = new Findings();
+        List<String> summary = new ArrayList<>();
+        try (SmallVolume volume = volume(cluster);
                 OwnCluster running = cluster;
-                SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory());
-                FaultInjector injector = new FaultInjector(cluster, firewall, volume)) {
+                SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory())) {
+            Means means = new Means(firewall, groups, volume);
+            List<Fault> faults = Schedule.draw(chosen, millis, cluster.services()).stream()
+                    .filter(fault -> means.allow(fault.kind())).toList();
+            print(faults, means, out);
             running.startAll(READY_SECONDS_MAX);
-            Torture torture = new Torture(cluster, injector, faults, millis, out, soak);
-            findings = torture.run();
-            summary = torture.summary();
+            Torture torture = new Torture(hosts, history, findings, out, soak);
+            try (ScheduledNemesis nemesis = new ScheduledNemesis(hosts, means, faults, millis, history, findings)) {
+                torture.run(nemesis);
+                summary.addAll(nemesis.summary());
+            }
+            summary.addAll(torture.summary());
         }
         summary.forEach(out::println);
         findings.lines().forEach(out::println);
@@ -110,43 +125,31 @@ public final class TortureCommand implements Callable<Integer> {
             out.println("seed " + chosen + ": nothing went wrong");
         } else {
             out.println("the same faults again: ./synod torture --seed " + chosen + " --minutes "
-                    + String.format(Locale.ROOT, "%s", minutes));
+                    + String.format(Locale.ROOT, "%s", minutes) + " --shape " + shape);
             out.println("logs and stores are kept in " + cluster.directory());
         }
         out.flush();
         return findings.status();
     }
 
-    private static List<Fault> schedule(OwnCluster cluster, long chosen, long millis) {
-        List<String> others = new ArrayList<>(names(cluster, NodeType.PROPOSER));
-        others.addAll(names(cluster, NodeType.LEARNER));
-        others.addAll(names(cluster, NodeType.CLIENT));
-        return Schedule.draw(chosen, millis, names(cluster, NodeType.ACCEPTOR),
-                names(cluster, NodeType.PROPOSER), names(cluster, NodeType.LEARNER), others);
-    }
-
-    private static List<String> names(OwnCluster cluster, NodeType type) {
-        return cluster.services().stream().filter(service -> service.type() == type).map(ServiceName::toString)
-                .toList();
-    }
-
-    private static void print(List<Fault> faults, boolean firewall, PrintWriter out) {
+    private static void print(List<Fault> faults, Means means, PrintWriter out) {
         out.println("faults of this seed:");
         faults.forEach(fault -> out.println("  " + fault));
-        if (!firewall) {
-            out.println("cuts and losses are left out: they need root and iptables");
+        if (!means.firewall()) {
+            out.println("cuts, partitions and losses are left out: they need root and iptables");
+        } else if (!means.groups()) {
+            out.println("partitions leave HTTP alone: cutting it needs setpriv and the match 'owner' of iptables");
+        }
+        if (means.volume() == null) {
+            out.println("the full disk is left out: it needs root, loop devices and mkfs.ext4");
         }
         out.flush();
     }
 
-    /** Mounts the disk of the last acceptor; returns null where no volume can be mounted. */
-    private static @Nullable SmallVolume volume(OwnCluster cluster, PrintWriter out) {
-        if (!SmallVolume.isPossible()) {
-            out.println("the full disk is left out: it needs root, loop devices and mkfs.ext4");
-            return null;
-        }
-        List<ServiceName> acceptors = cluster.services().stream()
-                .filter(service -> service.type() == NodeType.ACCEPTOR).toList();
-        return SmallVolume.mount(cluster.store(acceptors.getLast()), VOLUME_BYTES);
+    /** Mounts the disk of one acceptor; returns null where no volume can be mounted. */
+    private static @Nullable SmallVolume volume(OwnCluster cluster) {
+        return SmallVolume.isPossible()
+                ? SmallVolume.mount(cluster.acceptorStore(Schedule.lasting(cluster.services())), VOLUME_BYTES)
+                : null;
     }
 }

@@ -2,60 +2,109 @@ package io.synod.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.cli.cluster.ServiceName;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import io.synod.torture.Fault.Kind;
+import io.synod.torture.cluster.Shape;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ScheduleTests {
 
-    private static final List<String> ACCEPTORS = List.of("acceptor-0", "acceptor-1", "acceptor-2");
-    private static final List<String> PROPOSERS = List.of("proposer-0", "proposer-1");
-    private static final List<String> LEARNERS = List.of("learner-0", "learner-1");
-    private static final List<String> OTHERS = List.of("proposer-0", "proposer-1", "learner-0");
-    private static final long MILLIS = 600_000;
+    private static final long MINUTE = 60_000;
+    private static final long MILLIS = 30 * MINUTE;
+    private static final int SEEDS = 20;
 
-    private static List<Fault> draw(long seed, long millis) {
-        return Schedule.draw(seed, millis, ACCEPTORS, PROPOSERS, LEARNERS, OTHERS);
+    private static List<Fault> draw(Shape shape, long seed, long millis) {
+        return Schedule.draw(seed, millis, shape.plan("test", 0).services());
+    }
+
+    private static List<Fault> ofAllSeeds(Shape shape, Kind... kinds) {
+        return LongStream.range(0, SEEDS).mapToObj(seed -> draw(shape, seed, MILLIS)).flatMap(List::stream)
+                .filter(fault -> List.of(kinds).contains(fault.kind())).toList();
+    }
+
+    private static long count(List<ServiceName> services, RoleType role) {
+        return services.stream().filter(service -> service.type() != NodeType.CLIENT && service.type().hosts(role))
+                .distinct().count();
     }
 
     @Test
     void aSeedGivesTheSameFaultsAndAnotherSeedOthers() {
-        assertThat(draw(7, MILLIS)).isEqualTo(draw(7, MILLIS)).isNotEqualTo(draw(8, MILLIS));
+        assertThat(draw(Shape.ROLES, 7, MILLIS)).isEqualTo(draw(Shape.ROLES, 7, MILLIS))
+                .isNotEqualTo(draw(Shape.ROLES, 8, MILLIS));
     }
 
     @Test
     void aLongerRunBeginsAsAShorterOne() {
-        List<Fault> shorter = draw(7, MILLIS / 10);
-        assertThat(draw(7, MILLIS).subList(0, shorter.size())).isEqualTo(shorter);
+        List<Fault> shorter = draw(Shape.ROLES, 7, MILLIS / 10);
+
+        assertThat(draw(Shape.ROLES, 7, MILLIS).subList(0, shorter.size())).isEqualTo(shorter);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void halfAnHourHasEveryKindSeveralTimesAndThreeMinutesHaveItOnce(Shape shape) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            List<Kind> kinds = draw(shape, seed, MILLIS).stream().map(Fault::kind).toList();
+
+            assertThat(EnumSet.allOf(Kind.class))
+                    .allSatisfy(kind -> assertThat(kinds).filteredOn(kind::equals).hasSizeGreaterThanOrEqualTo(3));
+            assertThat(draw(shape, seed, 3 * MINUTE)).extracting(Fault::kind).containsAll(EnumSet.allOf(Kind.class));
+        }
     }
 
     @Test
-    void everyKindComesAndAllIsOverInTime() {
-        List<Fault> faults = draw(1, MILLIS);
-        Set<Fault.Kind> kinds = faults.stream().map(Fault::kind).collect(Collectors.toSet());
-        assertThat(kinds).isEqualTo(EnumSet.allOf(Fault.Kind.class));
-        assertThat(faults).allMatch(fault -> fault.endMillis() <= MILLIS).hasSizeBetween(200, 400);
+    void aRestoreHasTheBackupThatItsKindNames() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            List<Kind> kinds =
+                    draw(Shape.ROLES, seed, MILLIS).stream().map(Fault::kind).filter(Kind::isProcedure).toList();
+
+            assertThat(kinds.getFirst()).isEqualTo(Kind.BACKUP);
+            for (int i = 1; i < kinds.size(); i++) {
+                if (kinds.get(i) == Kind.RESTORE || kinds.get(i) == Kind.RESTORE_AGAIN) {
+                    assertThat(kinds.get(i - 1))
+                            .isEqualTo(kinds.get(i) == Kind.RESTORE ? Kind.BACKUP : Kind.RESTORE_OLDER);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPartitionCutsOffOneOfEachRoleAndARecoveryFollowsTheLossOfTwoAcceptors(Shape shape) {
+        assertThat(ofAllSeeds(shape, Kind.PARTITION)).isNotEmpty().allSatisfy(fault -> assertThat(
+                List.of(RoleType.ACCEPTOR, RoleType.PROPOSER, RoleType.LEARNER))
+                .allMatch(role -> count(fault.victims(), role) == 1));
+        assertThat(ofAllSeeds(shape, Kind.RECOVER)).isNotEmpty()
+                .allMatch(fault -> count(fault.victims(), RoleType.ACCEPTOR) == 2);
+    }
+
+    @Test
+    void proposersAndClientServicesHangThroughRecoveriesAndOnlyClientServicesThroughRestores() {
+        assertThat(ofAllSeeds(Shape.ROLES, Kind.RECOVER)).flatMap(Fault::hung).map(ServiceName::toString)
+                .containsOnly("proposer-0", "proposer-1", "client-0");
+        assertThat(ofAllSeeds(Shape.ROLES, Kind.RESTORE, Kind.RESTORE_OLDER, Kind.RESTORE_AGAIN)).flatMap(Fault::hung)
+                .map(ServiceName::toString).containsOnly("client-0");
     }
 
     @Test
     void acceptorsAndLearnersLoseWhatTheyKeep() {
-        assertThat(draw(1, 10 * MILLIS)).filteredOn(fault -> fault.kind() == Fault.Kind.WIPE)
-                .extracting(Fault::victim)
+        assertThat(ofAllSeeds(Shape.ROLES, Kind.WIPE)).flatMap(Fault::victims).map(ServiceName::toString)
                 .containsOnly("acceptor-0", "acceptor-1", "acceptor-2", "learner-0", "learner-1");
     }
 
     @Test
-    void membersOfEveryRoleAreReplacedButNotTheAcceptorWhoseDiskIsItsOwn() {
-        assertThat(draw(1, 10 * MILLIS)).filteredOn(fault -> fault.kind() == Fault.Kind.REPLACE)
-                .extracting(Fault::victim)
+    void membersOfEveryRoleAreReplacedButNotTheAcceptorWhoseDiskIsSmall() {
+        assertThat(ofAllSeeds(Shape.ROLES, Kind.REPLACE, Kind.REPLACE_LOST)).flatMap(Fault::victims)
+                .map(ServiceName::toString)
                 .containsOnly("acceptor-0", "acceptor-1", "proposer-0", "proposer-1", "learner-0", "learner-1");
-    }
-
-    @Test
-    void onlyTheLastAcceptorHasASmallDisk() {
-        assertThat(draw(1, MILLIS)).filteredOn(fault -> fault.kind() == Fault.Kind.FILL).isNotEmpty()
-                .allMatch(fault -> fault.victim().equals("acceptor-2"));
+        assertThat(ofAllSeeds(Shape.ROLES, Kind.FILL)).flatMap(Fault::victims).map(ServiceName::toString)
+                .containsOnly("acceptor-2");
     }
 }

@@ -1,10 +1,8 @@
 package io.synod.torture.cluster;
 
-import io.synod.cli.cluster.ClassArchive;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
-import io.synod.cli.cluster.FreePorts;
-import io.synod.cli.cluster.Installation;
+import io.synod.cli.cluster.Launch;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.cluster.ServiceProcess;
@@ -22,18 +20,20 @@ import io.synod.cluster.ClusterFile;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -43,11 +43,13 @@ import tools.jackson.databind.JsonNode;
  */
 public final class OwnCluster implements AutoCloseable {
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
     private static final int POLL_MILLIS = 10;
     private static final long SIGNAL_SECONDS_MAX = 10;
 
     private final DataDirectory data;
+    private final Layout layout;
+    private final PortBlock ports;
     private volatile ClusterPlan plan;
     private final LocalCluster processes;
     private final Progress progress;
@@ -56,10 +58,12 @@ public final class OwnCluster implements AutoCloseable {
     private final Object starting = new Object();
     private boolean closed;
 
-    private OwnCluster(DataDirectory data, ClusterPlan plan, LocalCluster processes, Progress progress) {
+    private OwnCluster(DataDirectory data, Layout layout, PortBlock ports, Launch launch, Progress progress) {
         this.data = data;
-        this.plan = plan;
-        this.processes = processes;
+        this.layout = layout;
+        this.ports = ports;
+        this.plan = ports.plan();
+        this.processes = new LocalCluster(data, launch);
         this.progress = progress;
     }
 
@@ -71,14 +75,40 @@ public final class OwnCluster implements AutoCloseable {
      */
     public static OwnCluster prepare(String name, int acceptors, int proposers, int learners, List<String> properties,
             Progress progress) throws IOException {
-        Installation installation = Installation.current();
+        return prepare(name, offset -> plan(name, acceptors, proposers, learners, offset), Layout.Services::new,
+                false, properties, progress);
+    }
+
+    /**
+     * Prepares the cluster of a torture, as the other method of this name does.
+     *
+     * @param grouped whether the processes run under {@link ProcessGroups}
+     */
+    public static OwnCluster prepare(Shape shape, boolean grouped, List<String> properties, Progress progress)
+            throws IOException {
+        String name = "torture";
+        String unique = name + "-" + LocalCluster.randomHex(4);
+        return prepare(name, offset -> shape.plan(unique, offset),
+                shape == Shape.EMBEDDED ? Layout.Applications::new : Layout.Services::new, grouped, properties,
+                progress);
+    }
+
+    private static ClusterPlan plan(String name, int acceptors, int proposers, int learners, int offset) {
+        return new ClusterPlan(name + "-" + LocalCluster.randomHex(4), acceptors, proposers, learners, 0, offset,
+                ClusterPlan.NO_TRIMMER, false);
+    }
+
+    private static OwnCluster prepare(String name, IntFunction<ClusterPlan> planAt,
+            Function<DataDirectory, Layout> layoutIn, boolean grouped, List<String> properties, Progress progress)
+            throws IOException {
+        PortBlock ports = PortBlock.reserve(planAt);
         DataDirectory data = DataDirectory.of(Files.createTempDirectory("synod-" + name + "-"));
-        ClusterPlan plan = FreePorts.plan(offset -> new ClusterPlan(name + "-" + LocalCluster.randomHex(4), acceptors,
-                proposers, learners, 0, offset, ClusterPlan.NO_TRIMMER, false));
-        ClassArchive archive = ClassArchive.prepare(installation, progress);
-        data.write(plan);
+        Layout layout = layoutIn.apply(data);
+        Launch launch = layout.launch(ports.plan(), progress);
+        data.write(ports.plan());
         data.configure(properties);
-        return new OwnCluster(data, plan, new LocalCluster(installation, data, plan, archive), progress);
+        return new OwnCluster(data, layout, ports, grouped ? ProcessGroups.around(launch, ports.plan()) : launch,
+                progress);
     }
 
     /** Starts all processes, and waits until the cluster takes values. */
@@ -106,9 +136,14 @@ public final class OwnCluster implements AutoCloseable {
         return plan.services();
     }
 
-    /** Returns the directory of an acceptor's or a learner's store. */
-    public Path store(ServiceName service) {
-        return data.storeDirectory(service);
+    /** Returns the data directory of a process's acceptor. */
+    public Path acceptorStore(ServiceName service) {
+        return layout.acceptorStore(service);
+    }
+
+    /** Returns the data directory of a process's learner. */
+    public Path learnerStore(ServiceName service) {
+        return layout.learnerStore(service);
     }
 
     public Path logFile(ServiceName service) {
@@ -162,6 +197,11 @@ public final class OwnCluster implements AutoCloseable {
         }
     }
 
+    /** Asks processes to end, and kills those that take too long. */
+    public void stop(List<ServiceName> services) {
+        LocalCluster.stop(data, services);
+    }
+
     /** Sends a process a signal, such as {@code STOP}; nothing if it does not run. */
     public void signal(ServiceName service, String signal) {
         long pid = pid(service);
@@ -170,7 +210,8 @@ public final class OwnCluster implements AutoCloseable {
         }
         try {
             Process kill = new ProcessBuilder("kill", "-" + signal, String.valueOf(pid)).start();
-            if (!kill.waitFor(SIGNAL_SECONDS_MAX, TimeUnit.SECONDS) || kill.exitValue() != 0) {
+            if (!kill.waitFor(SIGNAL_SECONDS_MAX, TimeUnit.SECONDS)
+                    || (kill.exitValue() != 0 && pid(service) == pid)) {
                 throw new CommandFailure(ExitStatus.FAILED, "cannot send " + signal + " to " + service);
             }
         } catch (IOException e) {
@@ -179,31 +220,6 @@ public final class OwnCluster implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
         }
-    }
-
-    /** Deletes the store of a stopped acceptor or learner. The directory stays, because it may be a volume. */
-    public void wipe(ServiceName service) {
-        Path store = store(service);
-        try (Stream<Path> files = Files.walk(store)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                if (!file.equals(store)) {
-                    Files.delete(file);
-                }
-            }
-        } catch (IOException e) {
-            throw new CommandFailure(ExitStatus.FAILED, "cannot wipe " + store + ": " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Tells an acceptor that has lost its store to rejoin. If the acceptor cannot rejoin yet, the caller must repeat
-     * the call.
-     *
-     * @return false if the acceptor is not a member, and must be added again by {@link #changeMembers}
-     */
-    public boolean rejoin(ServiceName acceptor) {
-        Rest.Answer answer = http.post(httpPort(acceptor), "/actuator/rejoin", "{}");
-        return answer == null || !answer.body().path("remedy").asString("").equals("ADD");
     }
 
     /** Adds a future member to the plan and starts its process, unless the plan already has it. */
@@ -223,14 +239,22 @@ public final class OwnCluster implements AutoCloseable {
         plan(service, false);
     }
 
-    private void plan(ServiceName service, boolean present) {
+    /** Writes into the configuration that the log continues a former log, and is formed at a protocol level. */
+    public void configure(Continuation continuation, int level) {
+        ClusterPlan changed = plan.continuing(plan.name(), continuation, level);
+        data.change(changed);
+        plan = changed;
+    }
+
+    /** Lists a process in the configuration, or takes it out. */
+    void plan(ServiceName service, boolean present) {
         Set<ServiceName> next = new HashSet<>(services());
         if (present) {
             next.add(service);
         } else {
             next.remove(service);
         }
-        int acceptors = (int) next.stream().filter(other -> other.type() == NodeType.ACCEPTOR).count();
+        int acceptors = (int) next.stream().filter(other -> other.type().hosts(RoleType.ACCEPTOR)).count();
         ClusterPlan changed = plan.changed(service, present, Quorums.majority(acceptors));
         data.change(changed);
         plan = changed;
@@ -262,17 +286,6 @@ public final class OwnCluster implements AutoCloseable {
         return members.path("number").asInt(0);
     }
 
-    /** Returns true unless a member reports that the last change of members is complete. */
-    public boolean isChanging() {
-        ClusterFile file = file();
-        try {
-            return !new MembersCalls(file, file.calls(null), Duration.ofSeconds(1), _ -> {}).look().path("waitsFor")
-                    .asString("").isEmpty();
-        } catch (CommandFailure _) {
-            return true;
-        }
-    }
-
     private boolean doesItsPart(ServiceName member) {
         return member.type() != NodeType.ACCEPTOR || state(member).report().votes();
     }
@@ -293,36 +306,15 @@ public final class OwnCluster implements AutoCloseable {
         return null;
     }
 
-    /** Returns what an acceptor says of itself in one word, such as {@code voting}; {@code down} if it does not run. */
-    public String word(ServiceName service) {
-        return state(service).word();
-    }
-
-    /** Returns why the loop of a process failed; empty if it did not, or does not say so. */
-    public String loopFailure(ServiceName service) {
-        return state(service).report().loopFailure();
-    }
-
     private ServiceState state(ServiceName service) {
         ServiceProcess process = data.living(service);
         JsonNode view = process == null ? null : http.paxos(httpPort(service));
         return ServiceState.of(service, process, view != null, view);
     }
 
-    /** Returns a line for each problem of the cluster; empty if all processes are ready and a proposer leads. */
-    public List<String> complaints() {
-        List<String> complaints = new ArrayList<>();
-        ClusterState state = ClusterState.read(data, plan, http);
-        if (!state.report().takesValues()) {
-            complaints.add("no proposer leads");
-        }
-        for (ServiceState service : state.services()) {
-            service.report().complaints().forEach(complaint -> complaints.add(service.name() + " " + complaint));
-            if (service.process() == null || !service.report().ready()) {
-                complaints.add(service.name() + " " + service.word());
-            }
-        }
-        return complaints;
+    /** Asks all processes side by side. A halted process delays the result by a few seconds. */
+    public ClusterState survey() {
+        return ClusterState.read(data, plan, http);
     }
 
     /** Stops all processes for good; the files stay. */
@@ -332,6 +324,7 @@ public final class OwnCluster implements AutoCloseable {
             closed = true;
         }
         LocalCluster.stop(data, data.started());
+        ports.close();
     }
 
     /** Deletes the files. */

@@ -1,0 +1,51 @@
+package io.synod.cli.cluster;
+
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs each process of a local cluster as the installed service of its type.
+ *
+ * @param archive what starts are speeded up with; null to do without
+ */
+public record ServiceLaunch(Installation installation, DataDirectory data, ClusterPlan plan,
+        @Nullable ClassArchive archive) implements Launch {
+
+    @Override
+    public List<String> command(ServiceName service, String token) {
+        List<String> command = new ArrayList<>(Launch.java(service, token));
+        if (archive != null) {
+            command.add(1, "-XX:AOTCache=" + archive.file());
+        }
+        command.addAll(List.of("-cp", installation.classPath(service.type(), archive)));
+        command.add(installation.applicationClass(service.type()));
+        command.add("--spring.config.additional-location=" + data.planFile().toUri());
+        command.add("--paxos.id=" + service.id());
+        command.add("--server.port=" + plan.httpPort(service));
+        if (plan.sealed()) {
+            command.add("--paxos.security.key-file=" + data.keyFile(service.type()));
+        }
+        if (service.type() == NodeType.CLIENT) {
+            command.add("--paxos.transport.port=" + plan.udpPort(service));
+        }
+        if (service.type().hosts(RoleType.ACCEPTOR)) {
+            command.add("--paxos.acceptor.data-directory=" + data.storeDirectory(service));
+        }
+        if (service.type().hosts(RoleType.LEARNER) && service.type() != NodeType.CLIENT) {
+            int clientPort = plan.httpPort(ClusterPlan.CLIENT_SERVICE);
+            if (plan.hasClientService()) {
+                command.add("--paxos.learner.client-services=" + ClusterPlan.HOST + ":" + clientPort);
+            } else if (service.id() == 0) {
+                command.add("--paxos.client.http-port=" + clientPort);
+            }
+            command.add("--paxos.learner.data-directory=" + data.learnerDirectory(service));
+        }
+        if (plan.isTrimmer(service)) {
+            command.add("--paxos.learner.can-trim=true");
+        }
+        return command;
+    }
+}
