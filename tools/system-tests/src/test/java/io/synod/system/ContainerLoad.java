@@ -1,7 +1,10 @@
 package io.synod.system;
 
+import io.synod.model.History;
+import io.synod.model.Place;
+import io.synod.model.Write;
+import io.synod.model.WriteCall;
 import io.synod.testing.SynodCluster;
-import io.synod.torture.history.History;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,14 +53,13 @@ final class ContainerLoad implements AutoCloseable {
         int client = first;
         while (!ended) {
             String value = name + " " + numbers.incrementAndGet();
-            history.submitted(value);
+            WriteCall call = history.write(name, Write.of(Write.Value.of(value)));
             try {
                 long instance = cluster.submit(clients.get(client % clients.size()), value).instance();
-                history.acknowledged(value, instance, -1);
+                call.acknowledged(null, new Place(instance, Place.INDEX_UNKNOWN));
                 beat();
             } catch (UncheckedIOException | IllegalStateException e) {
                 // Refused, unknown, or nobody there: the value may be in the log or not.
-                history.unknown(value);
                 client++;
             }
             LockSupport.parkNanos(PAUSE_NANOS);

@@ -2,8 +2,13 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.model.History;
+import io.synod.model.Place;
+import io.synod.model.Read;
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import io.synod.model.WriteCall;
 import io.synod.testing.SynodCluster;
-import io.synod.torture.history.History;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +42,8 @@ class ContainersIT {
     private static final List<String> LEARNERS = List.of("learner-0", "learner-1");
     private static final List<String> PROPOSERS = List.of("proposer-0", "proposer-1");
 
+    /** The cluster has one log throughout, so the history need not know the log's real id. */
+    private static final String LOG = "the log";
     private static final History HISTORY = new History();
     private static @Nullable SynodCluster cluster;
 
@@ -44,8 +51,8 @@ class ContainersIT {
     static void start() {
         Requirement.DOCKER.orSkip(ContainersIT.class, Images.arePossible());
         Images.build(List.of("acceptor", "proposer", "learner", "client"));
-        HISTORY.submitted(SynodCluster.FIRST_VALUE);
-        HISTORY.unknown(SynodCluster.FIRST_VALUE);
+        HISTORY.firstLog(LOG);
+        var _ = HISTORY.write("the start", Write.of(Write.Value.of(SynodCluster.FIRST_VALUE)));
         cluster = SynodCluster.builder().proposers(2).learners(2).clients(2)
                 .environment("SYNOD_JAVA_OPTS", Synod.QUICK_START).start();
     }
@@ -179,9 +186,9 @@ class ContainersIT {
 
     /** Submits a value by itself, and returns its instance. */
     private static long submit(String value) {
-        HISTORY.submitted(value);
+        WriteCall call = HISTORY.write("the test", Write.of(Write.Value.of(value)));
         long instance = cluster().submit(value).instance();
-        HISTORY.acknowledged(value, instance, -1);
+        call.acknowledged(LOG, new Place(instance, Place.INDEX_UNKNOWN));
         return instance;
     }
 
@@ -190,10 +197,13 @@ class ContainersIT {
         long last = submit("the last of " + after);
         for (String learner : LEARNERS) {
             cluster().awaitDelivered(learner, last);
-            History.Reader reader = HISTORY.reader(learner + " after " + after);
-            Logs.read(cluster().delivered(learner), reader);
-            assertThat(reader.count()).isEqualTo(HISTORY.deliveredCount());
+            Read read = HISTORY.read(learner + " after " + after, Selection.ALL).from(LOG, Place.FIRST);
+            Logs.read(cluster().delivered(learner), read);
+            read.reached(new Place(last + 1, 0));
+            read.endedLinearizable();
         }
-        assertThat(HISTORY.violations(true)).isEmpty();
+        History.Verdict verdict = HISTORY.judge();
+        assertThat(verdict.violations()).isEmpty();
+        assertThat(verdict.unread()).isEmpty();
     }
 }

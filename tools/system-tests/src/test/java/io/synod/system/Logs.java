@@ -2,7 +2,8 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.torture.history.History;
+import io.synod.model.Place;
+import io.synod.model.Read;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,13 +32,17 @@ final class Logs {
         }
     }
 
-    /** Tells lines of the form {@code instance:index value}. */
-    static void read(List<String> lines, History.Reader reader) {
+    /** Records all lines of a log, of the form {@code instance:index value}, and requires indexes without a gap. */
+    static void read(List<String> lines, Read read) {
+        Place next = Place.FIRST;
         for (String line : lines) {
             int colon = line.indexOf(':');
             int blank = line.indexOf(' ');
-            reader.delivered(Long.parseLong(line.substring(0, colon)),
-                    Integer.parseInt(line.substring(colon + 1, blank)), line.substring(blank + 1));
+            Place place = new Place(Long.parseLong(line.substring(0, colon)),
+                    Integer.parseInt(line.substring(colon + 1, blank)));
+            assertThat(place.index()).as(line).isEqualTo(place.instance() == next.instance() ? next.index() : 0);
+            read.returned(place, line.substring(blank + 1));
+            next = place.plus(1);
         }
     }
 }

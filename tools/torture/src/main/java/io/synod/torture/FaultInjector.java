@@ -159,7 +159,7 @@ final class FaultInjector {
                     fault.percent() / 100.0)::close;
             case FILL -> fill(Objects.requireNonNull(means.volume));
             case WIPE, REPLACE, REPLACE_LOST, BACKUP, RECOVER, RESTORE, RESTORE_OLDER, RESTORE_AGAIN ->
-                throw new IllegalArgumentException(fault.kind() + " is no disturbance");
+                    throw new IllegalArgumentException(fault.kind() + " is no disturbance");
         };
     }
 

@@ -17,16 +17,26 @@ final class Findings {
     /** Exit status: the healed cluster made no progress. */
     static final int LIVENESS = 22;
 
+    private static final int FINDINGS_A_KIND_MAX = 100;
+    private static final int CHARS_MAX = 1_000;
+
     private final Set<String> crashes = new LinkedHashSet<>();
     private final Set<String> breaches = new LinkedHashSet<>();
     private final Set<String> stalls = new LinkedHashSet<>();
 
     synchronized void crash(String what) {
-        crashes.add(what);
+        add(crashes, what);
     }
 
     synchronized void safety(List<String> what) {
-        breaches.addAll(what);
+        what.forEach(one -> add(breaches, one));
+    }
+
+    /** A finding may quote a large value, and one fault may show in every later answer. */
+    private static void add(Set<String> kind, String what) {
+        if (kind.size() < FINDINGS_A_KIND_MAX) {
+            kind.add(what.length() <= CHARS_MAX ? what : what.substring(0, CHARS_MAX) + "...");
+        }
     }
 
     synchronized void liveness(String what) {

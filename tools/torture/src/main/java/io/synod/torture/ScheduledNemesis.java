@@ -172,7 +172,7 @@ final class ScheduledNemesis implements Nemesis, AutoCloseable {
             case RESTORE_OLDER -> operator.restoreOldest(fault.hung());
             case RESTORE_AGAIN -> operator.restoreAgain(fault.hung());
             case KILL, KILL_ALL, PAUSE, HANG, SLOW, CUT_IN, CUT_OUT, CUT_LINK, PARTITION, LOSS, FILL ->
-                throw new IllegalArgumentException(fault.kind() + " is no procedure");
+                    throw new IllegalArgumentException(fault.kind() + " is no procedure");
         };
     }
 

@@ -34,8 +34,10 @@ final class LibraryFailures {
         Kind kind = switch (failure) {
             case ConflictException _ -> Kind.CONFLICT;
             case LogGoneException _ -> Kind.GONE;
-            case RefusedException refused ->
-                    refused.reason() == RefusedException.Reason.UNAVAILABLE ? Kind.REFUSED : Kind.WRONG;
+            case RefusedException refused -> switch (refused.reason()) {
+                case UNAVAILABLE, CLOSED -> Kind.REFUSED;
+                case TOO_LARGE, KEY_OF_ANOTHER_VALUE -> Kind.WRONG;
+            };
             case SynodException _ -> Kind.UNKNOWN;
             default -> Kind.WRONG;
         };

@@ -206,12 +206,13 @@ public final class LocalApplication implements Application, AutoCloseable {
         return new Position(mark.log(), mark.place().instance(), mark.place().index());
     }
 
-    /** Closes the connection first, because that ends the calls that still wait. */
+    /** Waits for a call of the lock or of the consumer that is under way, so interrupt the callers first. */
     @Override
     public void close() {
-        synod.close();
-        subscriptions.close();
-        endConsumerRun();
-        locks.close();
+        try (synod) {
+            subscriptions.close();
+            endConsumerRun();
+            locks.close();
+        }
     }
 }

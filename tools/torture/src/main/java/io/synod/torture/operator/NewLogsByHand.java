@@ -2,8 +2,8 @@ package io.synod.torture.operator;
 
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.status.ServiceState;
-import io.synod.protocol.LogId;
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.torture.cluster.Hosts;

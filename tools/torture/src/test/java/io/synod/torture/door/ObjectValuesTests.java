@@ -1,4 +1,4 @@
-package io.synod.torture;
+package io.synod.torture.door;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

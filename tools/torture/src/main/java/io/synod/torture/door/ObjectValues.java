@@ -1,9 +1,9 @@
-package io.synod.torture;
+package io.synod.torture.door;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
 
-/** Recognises the values that the library submits for the locks, by the layout in {@code docs/wire-format.md}. */
+/** Recognises the values that the library submits for objects, by the layout in {@code docs/wire-format.md}. */
 final class ObjectValues {
 
     /** The values of replicated objects begin like this, in Base64. */

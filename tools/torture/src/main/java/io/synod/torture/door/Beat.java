@@ -1,0 +1,64 @@
+package io.synod.torture.door;
+
+import io.synod.torture.cluster.Entrances.Entrance;
+import java.io.IOException;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A moment at which all writers act. The writers draw what they do from the beat's number. So under a light load they
+ * still make the same kind of call, for the same stream, at the same service and at the same time.
+ */
+record Beat(long number) {
+
+    /** What writers submit at a beat. */
+    enum Style {
+        VALUES,
+        APPEND,
+        CONTEST
+    }
+
+    static final long MILLIS = 400;
+    /** For this many beats the writers stay with keys, or without. */
+    private static final int BEATS_A_PHASE = 12;
+    /** An unknown write to a stream excuses every later conflict there, so the contest moves on to fresh streams. */
+    private static final int BEATS_A_CONTEST = 50;
+    private static final int SEATS = 3;
+    private static final long ORIGIN_NANOS = System.nanoTime();
+
+    /** Returns the beat that has come last. */
+    static Beat present() {
+        return new Beat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ORIGIN_NANOS) / MILLIS);
+    }
+
+    /** Waits for the next beat. */
+    static Beat await() throws InterruptedException {
+        Beat next = new Beat(present().number + 1);
+        TimeUnit.NANOSECONDS
+                .sleep(ORIGIN_NANOS + TimeUnit.MILLISECONDS.toNanos(next.number * MILLIS) - System.nanoTime());
+        return next;
+    }
+
+    Style style() {
+        return switch (new SplittableRandom(number).nextInt(5)) {
+            case 0, 1 -> Style.VALUES;
+            case 2 -> Style.APPEND;
+            default -> Style.CONTEST;
+        };
+    }
+
+    boolean hasKeys() {
+        return number / BEATS_A_PHASE % 2 == 1;
+    }
+
+    /** Returns one of the few streams for which writers contend at this time. */
+    String seat(int offset) {
+        return "seat-" + number / BEATS_A_CONTEST + "-" + (number + offset) % SEATS;
+    }
+
+    /** Returns the service for an attempt, counted from 0. Each further attempt goes to another service. */
+    Entrance service(List<Entrance> services, int attempt) throws IOException {
+        return Http.choose(services, number / BEATS_A_PHASE / 2 + attempt);
+    }
+}

@@ -1,0 +1,92 @@
+package io.synod.torture.door;
+
+import io.synod.model.Place;
+import io.synod.model.Read;
+import io.synod.model.Selection;
+import io.synod.torture.application.Mark;
+import io.synod.torture.door.Tally.Count;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place at which a reader goes on. The cursor records all that the reader is given as one read for each log, so
+ * the history also sees what is lost or doubled between two answers.
+ */
+final class Cursor {
+
+    private final User user;
+    private final String reader;
+    private final Selection selection;
+    private Mark next;
+    private @Nullable Read read;
+    private long values;
+
+    /** @param reader names the reader in the history */
+    Cursor(User user, String reader, Selection selection, Mark from) {
+        this.user = user;
+        this.reader = reader;
+        this.selection = selection;
+        this.next = from;
+    }
+
+    Mark next() {
+        return next;
+    }
+
+    Selection selection() {
+        return selection;
+    }
+
+    /** Returns how many values the reader was given. */
+    long values() {
+        return values;
+    }
+
+    /** Returns the parameters by which an HTTP call or a WebSocket goes on here. */
+    String query() {
+        StringBuilder query = new StringBuilder("from=" + next.place() + "&log=" + next.log());
+        selection.streams().forEach(stream -> query.append("&stream=").append(stream));
+        return query.toString();
+    }
+
+    /** The reader was given a value. */
+    void returned(Mark at, String id) {
+        readOf(at.log()).returned(at.place(), id);
+        values++;
+        user.tally.add(Count.READ, 1);
+        advance(at.log(), at.place().plus(1));
+    }
+
+    /** The reader was told that it has all its values before a place. */
+    void reached(Mark end) {
+        readOf(end.log()).reached(end.place());
+        advance(end.log(), end.place());
+    }
+
+    /** Records that the reader begins a call that promises all that is known by now. */
+    Read ask() {
+        return user.stage.history.read(reader, selection);
+    }
+
+    /** The call that began with {@link #ask} has ended at this cursor. */
+    void endedLinearizable(Read asked) {
+        asked.from(next.log(), next.place()).endedLinearizable();
+        user.tally.add(Count.LINEARIZABLE_READS, 1);
+    }
+
+    /** A log that accepts the place of a former log has inherited everything before that place. */
+    private Read readOf(String log) {
+        Read open = read;
+        if (open == null || !log.equals(next.log())) {
+            open = ask().from(log, next.place());
+            read = open;
+        }
+        return open;
+    }
+
+    private void advance(String log, Place place) {
+        next = new Mark(log, place.compareTo(next.place()) > 0 ? place : next.place());
+        if (selection.equals(Selection.ALL)) {
+            user.stage.readUpTo(next);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.synod.torture.door;
+
+import io.synod.Synod;
+import io.synod.model.Selection;
+import io.synod.torture.application.LocalApplication;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/** Lists the doors that a cluster's shape has, and runs them all at once. One thread uses this class. */
+public final class Doors implements AutoCloseable {
+
+    private static final int CONSUMER_READERS = 2;
+
+    private final Stage stage;
+    private final Map<String, Tally> tallies = new LinkedHashMap<>();
+    private final List<DoorThread> threads = new ArrayList<>();
+    private final List<LocalApplication> connections = new ArrayList<>();
+    private final AtomicInteger consumerGeneration = new AtomicInteger();
+    private final AtomicReference<Runnable> askLastHolder = new AtomicReference<>(() -> {});
+    private final User wholeReader;
+    private final WholeLogDoor wholeLog;
+    private int applications;
+    private long sinceNanos;
+
+    /** Starts nothing yet. */
+    public Doors(Stage stage) {
+        this.stage = stage;
+        this.wholeReader = user("every learner", "whole");
+        this.wholeLog = new WholeLogDoor(wholeReader);
+    }
+
+    /** Opens all doors. */
+    public void open() {
+        threads.add(new DoorThread(wholeReader, wholeLog));
+        addReaders();
+        if (!stage.entrances.writers().isEmpty()) {
+            addWriters();
+        }
+        add("synod submit", "submit", SubmitDoor::new);
+        int members = stage.entrances.applications().size();
+        for (int i = 0; i < (members == 0 ? 2 : 1); i++) {
+            LocalApplication application = new LocalApplication(Synod.connect(stage.entrances.clusterFile()));
+            connections.add(application);
+            addApplication("library", i, () -> application);
+        }
+        for (int i = 0; i < members; i++) {
+            addApplication("member", i, Host.inMember(stage.entrances, i));
+        }
+        start();
+    }
+
+    private void start() {
+        forgetWork();
+        threads.forEach(DoorThread::start);
+    }
+
+    private void addWriters() {
+        for (String name : List.of("post-0", "post-1")) {
+            add("POST /api/values", name, user -> new WriteDoor(user, new PostValues(stage.entrances)));
+        }
+        add("POST /api/appends", "appends", user -> new WriteDoor(user, new PostAppends(stage.entrances)));
+        add("/ws/submit", "socket", user -> new WriteDoor(user, new SubmitSocket(user)));
+    }
+
+    private void addReaders() {
+        for (int i = 0; i < 2; i++) {
+            int turn = i;
+            add("pages", "pages-" + i, user -> new ReadDoor(user, selection(turn, 0), 1_000, new PageReads(user)));
+            add("NDJSON", "lines-" + i, user -> new ReadDoor(user, selection(turn, 1), 1_000, new LineReads(user)));
+            add("/ws/values", "frames-" + i, user -> new ReadDoor(user, selection(turn, 2), 0, new SocketReads(user)));
+        }
+    }
+
+    /** Returns the whole log for an even turn, and a part of it for an odd turn. */
+    private static Selection selection(int turn, int part) {
+        return turn % 2 == 0 ? Selection.ALL : Writes.SELECTIONS.get(part % Writes.SELECTIONS.size());
+    }
+
+    private void addApplication(String kind, int index, Host host) {
+        int turn = applications++;
+        String name = kind + "-" + index;
+        add(kind + " writes", name, user -> new WriteDoor(user, new LibraryWrites(host)));
+        add(kind + " reads", name + "-read",
+                user -> new ReadDoor(user, selection(turn, turn), 1_000, new LibraryReads(user, host, false)));
+        add(kind + " follows", name + "-follow",
+                user -> new ReadDoor(user, selection(turn + 1, turn), 300, new LibraryReads(user, host, true)));
+        if (turn < CONSUMER_READERS) {
+            add(kind + " consumer", name + "-consumer", user -> new ConsumerDoor(user, host, consumerGeneration));
+        }
+        boolean restarts = turn % 2 == 1;
+        add(kind + " register", name + "-register", user -> new RegisterDoor(user, host, new Restarts(restarts)));
+        add(kind + " lock", name + "-lock", user -> new LockDoor(user, host, new Restarts(restarts), askLastHolder));
+    }
+
+    private void add(String kind, String name, Function<User, Door> door) {
+        User user = user(kind, name);
+        threads.add(new DoorThread(user, door.apply(user)));
+    }
+
+    private User user(String kind, String name) {
+        return new User(name, stage, tallies.computeIfAbsent(kind, _ -> new Tally()));
+    }
+
+    /** Lets each door count as idle until a step that begins from now on has done the door's job. */
+    public void forgetWork() {
+        sinceNanos = System.nanoTime();
+    }
+
+    /** Names the doors that have not done their job. */
+    public List<String> idle() {
+        return threads.stream().filter(thread -> !thread.hasWorkedSince(sinceNanos)).map(DoorThread::toString)
+                .toList();
+    }
+
+    /** Lets each door end after its present step. */
+    public void end() {
+        threads.forEach(DoorThread::end);
+    }
+
+    /** Names the doors that have not ended. */
+    public List<String> running() {
+        return threads.stream().filter(DoorThread::isRunning).map(DoorThread::toString).toList();
+    }
+
+    /** Opens one door, which reads once more all that each learner has. All doors must have ended. */
+    public void readAgain() {
+        wholeLog.beginAgain();
+        threads.clear();
+        threads.add(new DoorThread(wholeReader, wholeLog));
+        start();
+    }
+
+    /** Returns the sum over all doors. */
+    public long count(Tally.Count what) {
+        return tallies.values().stream().mapToLong(tally -> tally.get(what)).sum();
+    }
+
+    /** Returns how many values were read at each of the present learners. */
+    public List<Long> delivered() {
+        return wholeLog.delivered();
+    }
+
+    /** Returns a line for each kind of door, with what the door has done. */
+    public List<String> summary() {
+        return tallies.entrySet().stream()
+                .map(kind -> String.format(Locale.ROOT, "door       %-18s %s", kind.getKey(), kind.getValue()))
+                .toList();
+    }
+
+    /** Ends all calls at once. The doors may report failures that only the closing has caused. */
+    @Override
+    public void close() {
+        threads.forEach(DoorThread::interrupt);
+        connections.forEach(LocalApplication::close);
+    }
+}

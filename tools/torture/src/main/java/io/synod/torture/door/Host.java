@@ -1,0 +1,27 @@
+package io.synod.torture.door;
+
+import io.synod.torture.application.Application;
+import io.synod.torture.application.RemoteApplication;
+import io.synod.torture.cluster.Entrances;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Finds the application that a door calls. The application of a member changes when the member is replaced. */
+@FunctionalInterface
+interface Host {
+
+    /** @throws IOException if no application runs there at this time */
+    Application application() throws IOException;
+
+    /** Returns the host in an embedded member, by its index among the present members. */
+    static Host inMember(Entrances entrances, int index) {
+        return () -> {
+            List<Path> sockets = entrances.applications();
+            if (index >= sockets.size()) {
+                throw new IOException("there are only " + sockets.size() + " members");
+            }
+            return RemoteApplication.at(sockets.get(index));
+        };
+    }
+}

@@ -1,0 +1,120 @@
+package io.synod.torture.door;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.model.Place;
+import io.synod.model.Write;
+import io.synod.torture.application.CallFailure;
+import io.synod.torture.application.Outcome;
+import io.synod.torture.application.Outcome.Kind;
+import io.synod.torture.cluster.Entrances.Entrance;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Makes HTTP calls, and understands their answers as {@code docs/applications.md} describes them. */
+final class Http {
+
+    static final JsonMapper JSON = new JsonMapper();
+    static final HttpClient CLIENT = ServiceCalls.plain().client();
+    /** This wait is longer than a client's deadline, within which every value gets its outcome. */
+    static final Duration OUTCOME_MAX = Duration.ofSeconds(20);
+
+    private static final String PROBLEM = "urn:synod:problem:";
+
+    private Http() {}
+
+    /** Returns the process whose turn it is. */
+    static Entrance choose(List<Entrance> entrances, long turn) throws IOException {
+        if (entrances.isEmpty()) {
+            throw new IOException("no process serves this door");
+        }
+        return entrances.get(Math.floorMod(turn, entrances.size()));
+    }
+
+    static HttpRequest.Builder request(Entrance entrance, String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + entrance.port() + path));
+    }
+
+    /** The request's own timeout would end with the headers, and a process may be halted within the body. */
+    static HttpResponse<String> send(HttpRequest.Builder request, Duration answerMax)
+            throws IOException, InterruptedException {
+        return await(CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()), answerMax);
+    }
+
+    /** Waits for a call of the HTTP client, and cancels the call if it has not ended in time. */
+    static <T> T await(CompletableFuture<T> call, Duration answerMax) throws IOException, InterruptedException {
+        try {
+            return call.get(answerMax.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+        } catch (TimeoutException e) {
+            throw new IOException("no answer within " + answerMax.toSeconds() + " s", e);
+        } finally {
+            call.cancel(true);
+        }
+    }
+
+    /** Posts a write, under its key if it has one. */
+    static Outcome post(Entrance service, HttpRequest.Builder request, Write write, String body)
+            throws IOException, InterruptedException {
+        String key = write.key();
+        if (key != null) {
+            request.header("Idempotency-Key", key);
+        }
+        HttpResponse<String> answer = send(request.POST(HttpRequest.BodyPublishers.ofString(body)), OUTCOME_MAX);
+        return answer.statusCode() == HttpURLConnection.HTTP_CREATED
+                ? Outcome.acknowledged(null, placeOf(parse(answer.body())))
+                : failure(service, answer).outcome();
+    }
+
+    /** @throws IOException if the text is no JSON, as when a process has died within its answer */
+    static JsonNode parse(String text) throws IOException {
+        try {
+            return JSON.readTree(text);
+        } catch (JacksonException e) {
+            throw new IOException("the answer is no JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    /** Returns the place in the fields {@code instance} and {@code index}. */
+    static Place placeOf(JsonNode fields) {
+        JsonNode index = fields.path("index");
+        return new Place(fields.required("instance").asLong(), index.isNumber() ? index.asInt() : Place.INDEX_UNKNOWN);
+    }
+
+    /** Returns what an answer with the status of an error means. */
+    static CallFailure failure(Entrance from, HttpResponse<String> answer) throws IOException {
+        String why = from.name() + " answers " + answer.statusCode() + " " + answer.body();
+        return new CallFailure(switch (answer.statusCode()) {
+            case 409, 410 -> kindOf(parse(answer.body()).path("type").asString(""));
+            case 429, 503 -> Kind.REFUSED;
+            case 504 -> Kind.UNKNOWN;
+            default -> Kind.WRONG;
+        }, why);
+    }
+
+    /** Returns what the type of a problem means. The type may lack its prefix. */
+    static Kind kindOf(String type) {
+        return switch (type.replace(PROBLEM, "")) {
+            case "conflict" -> Kind.CONFLICT;
+            case "gone", "other-log" -> Kind.GONE;
+            case "overloaded", "not-submitted", "no-quorum", "stopped", "doubted", "unavailable", "not-delivered",
+                    "not-upgraded", "no-room" ->
+                    Kind.REFUSED;
+            case "unknown" -> Kind.UNKNOWN;
+            default -> Kind.WRONG;
+        };
+    }
+}

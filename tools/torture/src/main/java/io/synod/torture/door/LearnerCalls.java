@@ -1,0 +1,92 @@
+package io.synod.torture.door;
+
+import io.synod.model.Place;
+import io.synod.model.Read;
+import io.synod.model.Selection;
+import io.synod.protocol.LogId;
+import io.synod.torture.application.CallFailure;
+import io.synod.torture.application.Mark;
+import io.synod.torture.application.Outcome.Kind;
+import io.synod.torture.application.Payload;
+import io.synod.torture.cluster.Entrances.Entrance;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+
+/** The HTTP calls that a reader makes at one learner. */
+record LearnerCalls(User user, Entrance learner) {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(6);
+    private static final int POSITION_MILLIS_MAX = 2_000;
+
+    /** Returns the body of a successful answer. */
+    String get(String path, String accept) throws IOException, InterruptedException {
+        HttpResponse<String> answer = Http.send(Http.request(learner, path).header("Accept", accept), ANSWER_MAX);
+        if (answer.statusCode() == HttpURLConnection.HTTP_OK) {
+            return answer.body();
+        }
+        CallFailure failure = Http.failure(learner, answer);
+        throw failure.kind() == Kind.GONE
+                ? gone(answer.statusCode() == HttpURLConnection.HTTP_CONFLICT, answer.body())
+                : failure;
+    }
+
+    JsonNode get(String path) throws IOException, InterruptedException {
+        return Http.parse(get(path, "application/json"));
+    }
+
+    /** Returns the failure of a read whose place is gone or of another log, and reports it if it has no cause. */
+    CallFailure gone(boolean isOfOtherLog, String why) {
+        Stage stage = user.stage;
+        if (isOfOtherLog ? stage.referee.era() == 0 : !stage.entrances.mayLackBeginning(learner.name())) {
+            stage.referee.safety(learner.name() + " cannot tell " + user.name + " what it has delivered: " + why);
+        }
+        return new CallFailure(Kind.GONE, learner.name() + ": " + why);
+    }
+
+    /** Asks for the end of the log, and records that no value that was known before lies there or later. */
+    Mark position() throws IOException, InterruptedException {
+        Read asked = user.stage.history.read(user.name + " at " + learner.name(), Selection.ALL);
+        JsonNode position = get("/api/position?wait=" + POSITION_MILLIS_MAX);
+        Mark end = new Mark(logOf(position, "log"), new Place(position.required("instance").asLong() + 1, 0));
+        asked.from(end.log(), end.place()).endedLinearizable();
+        return end;
+    }
+
+    /** @throws IOException if the learner does not know its log yet */
+    static String logOf(JsonNode answer, String field) throws IOException {
+        String log = answer.required(field).asString();
+        if (log.equals(LogId.UNKNOWN.toString())) {
+            throw new IOException("the learner does not know its log yet");
+        }
+        return log;
+    }
+
+    /** Returns where the page after this page begins. */
+    static Mark nextOf(JsonNode page) throws IOException {
+        String[] parts = page.required("next").asString().split(":", 2);
+        return new Mark(logOf(page, "logId"), new Place(Long.parseLong(parts[0]), Integer.parseInt(parts[1])));
+    }
+
+    /** Returns whether a page has reached the end of its learner's log. */
+    static boolean isLast(JsonNode page) throws IOException {
+        return nextOf(page).place().instance() > page.required("lastInstance").asLong();
+    }
+
+    /** Records a value of an answer, unless it belongs to a replicated object. */
+    static void give(Cursor cursor, String log, JsonNode value) {
+        String text = value.required("value").asString();
+        if (!ObjectValues.isOfObject(text)) {
+            cursor.returned(new Mark(log, Http.placeOf(value)), Payload.idOf(text));
+        }
+    }
+
+    /** Records a page that was read oldest first. */
+    static void givePage(Cursor cursor, JsonNode page) throws IOException {
+        Mark next = nextOf(page);
+        page.required("values").forEach(value -> give(cursor, next.log(), value));
+        cursor.reached(next);
+    }
+}

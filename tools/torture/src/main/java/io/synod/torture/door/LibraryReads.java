@@ -1,0 +1,41 @@
+package io.synod.torture.door;
+
+import io.synod.model.Read;
+import io.synod.model.Selection;
+import io.synod.torture.application.Application;
+import io.synod.torture.application.Mark;
+import java.io.IOException;
+
+/**
+ * Reads through a client library.
+ *
+ * @param follows whether the reader subscribes; otherwise it makes linearizable reads
+ */
+record LibraryReads(User user, Host host, boolean follows) implements ReadDoor.Way {
+
+    @Override
+    public Mark end() throws IOException, InterruptedException {
+        Read asked = user.stage.history.read(user.name, Selection.ALL);
+        Mark end = host.application().position();
+        asked.from(end.log(), end.place()).endedLinearizable();
+        return end;
+    }
+
+    @Override
+    public void read(Cursor cursor) throws IOException, InterruptedException {
+        if (follows) {
+            give(cursor, host.application().follow(cursor.selection(), cursor.next()));
+        } else if (User.draw(4) == 0) {
+            var _ = end();
+        } else {
+            Read asked = cursor.ask();
+            give(cursor, host.application().read(cursor.selection(), cursor.next()));
+            cursor.endedLinearizable(asked);
+        }
+    }
+
+    private static void give(Cursor cursor, Application.Page page) {
+        page.items().forEach(item -> cursor.returned(item.at(), item.id()));
+        cursor.reached(page.next());
+    }
+}

@@ -1,0 +1,28 @@
+package io.synod.torture.door;
+
+import io.synod.model.Write;
+import io.synod.torture.application.Mark;
+import io.synod.torture.application.Outcome;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Writes through a client library, which must keep the values of one thread in order. */
+record LibraryWrites(Host host) implements WriteDoor.Way {
+
+    @Override
+    public List<Write> draw(Writes writes, Beat beat, @Nullable Mark read) {
+        if (beat.style() != Beat.Style.VALUES) {
+            return List.of(writes.append(beat, read));
+        }
+        List<Write> burst = writes.burst(beat);
+        String session = "the burst of " + burst.getFirst().values().getFirst().id();
+        return burst.stream().map(write -> write.inTurn(session, Writes.numberOf(write))).toList();
+    }
+
+    @Override
+    public List<Outcome> send(List<Write> writes, String log, Beat beat, int attempt)
+            throws IOException, InterruptedException {
+        return host.application().append(writes, log);
+    }
+}

@@ -1,0 +1,60 @@
+package io.synod.torture.door;
+
+import io.synod.cli.load.DeliveryStats;
+import io.synod.model.History;
+import io.synod.torture.application.Mark;
+import io.synod.torture.cluster.Entrances;
+import org.jspecify.annotations.Nullable;
+
+/** What all doors of a run share. Thread-safe. */
+public final class Stage {
+
+    /** Takes what the doors find wrong by themselves, and tells them about recoveries. Any thread calls it. */
+    public interface Referee {
+
+        /** The product has given an answer that breaks a promise. */
+        void safety(String what);
+
+        /** A part of the product has failed in a way that no fault explains. */
+        void crash(String what);
+
+        /** Returns how often a recovery or a restore has begun or ended. The number is odd during a recovery. */
+        int era();
+    }
+
+    final Entrances entrances;
+    final History history;
+    final Referee referee;
+    final DeliveryStats deliveries;
+    private @Nullable Mark frontier;
+    private volatile boolean hasForgotten;
+
+    /** @param deliveries is told of each acknowledged write */
+    public Stage(Entrances entrances, History history, Referee referee, DeliveryStats deliveries) {
+        this.entrances = entrances;
+        this.history = history;
+        this.referee = referee;
+        this.deliveries = deliveries;
+    }
+
+    /** Says that a reader of the whole log has got this far. */
+    synchronized void readUpTo(Mark next) {
+        Mark known = frontier;
+        if (known == null || !known.log().equals(next.log()) || known.place().compareTo(next.place()) < 0) {
+            frontier = next;
+        }
+    }
+
+    /** Returns how far the log has been read, which is the place that conditions name; null before the first read. */
+    synchronized @Nullable Mark frontier() {
+        return frontier;
+    }
+
+    /** Returns whether any learner, even a former one, may rightly have lacked a part of the log. */
+    boolean hasForgotten() {
+        if (entrances.readers().stream().anyMatch(reader -> entrances.mayLackBeginning(reader.name()))) {
+            hasForgotten = true;
+        }
+        return hasForgotten;
+    }
+}

@@ -1,0 +1,90 @@
+package io.synod.torture.door;
+
+import static io.synod.torture.door.User.draw;
+
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import io.synod.torture.application.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Draws the writes of one user. The user's write number 17 has the first value {@code NAME#17}. */
+final class Writes {
+
+    /** The consumer makes a result for each value of this stream. */
+    static final String JOBS = "jobs";
+    /** Readers ask for these selections, of which each has a part of the values. */
+    static final List<Selection> SELECTIONS = List.of(Selection.of("topic-*"), Selection.of("topic-0", JOBS),
+            Selection.of("seat-*", "topic-1"));
+
+    private static final int BURST_MAX = 4;
+
+    private final String name;
+    private long number;
+
+    Writes(String name) {
+        this.name = name;
+    }
+
+    static long numberOf(Write write) {
+        String id = write.values().getFirst().id();
+        return Long.parseLong(id.substring(id.indexOf('#') + 1));
+    }
+
+    /** Returns streams for a value. */
+    static List<String> streams(Beat beat) {
+        return switch (draw(16)) {
+            case 0 -> List.of(JOBS);
+            case 1 -> List.of(beat.seat(draw(2)));
+            case 2, 3 -> List.of("topic-0", "topic-1");
+            case 4, 5, 6, 7, 8 -> List.of("topic-" + draw(3));
+            default -> List.of();
+        };
+    }
+
+    /** Returns a write of one value, without a key. */
+    Write value(List<String> streams) {
+        return Write.of(new Write.Value(name + "#" + ++number, streams, null));
+    }
+
+    /** Returns a write of one value. */
+    Write value(Beat beat) {
+        return keyed(beat, value(streams(beat)));
+    }
+
+    /** Returns a few writes of one value each, with the same streams. */
+    List<Write> burst(Beat beat) {
+        List<String> streams = streams(beat);
+        List<Write> burst = new ArrayList<>();
+        for (int left = 1 + draw(BURST_MAX); left > 0; left--) {
+            burst.add(keyed(beat, value(streams)));
+        }
+        return burst;
+    }
+
+    /**
+     * Returns an append. In a contest, most appends are for the same seat, and only one of those can be written.
+     *
+     * @param read how far the log has been read; null if it has not been read
+     */
+    Write append(Beat beat, @Nullable Mark read) {
+        String seat = beat.seat(draw(4) == 0 ? 1 : 0);
+        boolean contends = beat.style() == Beat.Style.CONTEST;
+        List<Write.Value> values = new ArrayList<>(value(contends ? List.of(seat) : streams(beat)).values());
+        for (int left = draw(BURST_MAX - 1); left > 0; left--) {
+            values.add(new Write.Value(name + "#" + number + "." + values.size(), streams(beat), null));
+        }
+        Write write = Write.of(values.toArray(Write.Value[]::new));
+        if (contends && read != null) {
+            write = write.ifUnchanged(seat, read.place());
+            write = draw(4) == 0 ? write.ifUnchanged(beat.seat(2), read.place()) : write;
+        }
+        return keyed(beat, write);
+    }
+
+    /** The key has the form that {@code /ws/submit} gives to the keys of a connection. */
+    private Write keyed(Beat beat, Write write) {
+        return beat.hasKeys() ? write.withKey(name + ":" + number) : write;
+    }
+}

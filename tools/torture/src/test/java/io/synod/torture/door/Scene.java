@@ -1,0 +1,75 @@
+package io.synod.torture.door;
+
+import io.synod.cli.load.DeliveryStats;
+import io.synod.model.History;
+import io.synod.model.Promise;
+import io.synod.model.Violation;
+import io.synod.torture.cluster.Entrances;
+import io.synod.torture.cluster.Shape;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A stage without a cluster, on which a test plays the product. */
+final class Scene implements Entrances, Stage.Referee {
+
+    static final String LOG = "first";
+
+    final History history = new History();
+    final List<String> findings = new ArrayList<>();
+    final User user = new User("user", new Stage(this, history, this, new DeliveryStats()), new Tally());
+    int era;
+
+    Scene() {
+        history.firstLog(LOG);
+    }
+
+    List<Promise> broken() {
+        return history.judge().violations().stream().map(Violation::promise).toList();
+    }
+
+    @Override
+    public void safety(String what) {
+        findings.add("safety: " + what);
+    }
+
+    @Override
+    public void crash(String what) {
+        findings.add("crash: " + what);
+    }
+
+    @Override
+    public int era() {
+        return era;
+    }
+
+    @Override
+    public Shape shape() {
+        return Shape.ROLES;
+    }
+
+    @Override
+    public Path clusterFile() {
+        return Path.of("cluster.properties");
+    }
+
+    @Override
+    public List<Entrance> writers() {
+        return List.of();
+    }
+
+    @Override
+    public List<Entrance> readers() {
+        return List.of();
+    }
+
+    @Override
+    public List<Path> applications() {
+        return List.of();
+    }
+
+    @Override
+    public boolean mayLackBeginning(String reader) {
+        return false;
+    }
+}
