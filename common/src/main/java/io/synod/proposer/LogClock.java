@@ -24,8 +24,10 @@ final class LogClock {
     private static final long READING_NANOS = 2_000_000_000L;
 
     /**
-     * How long an acceptor's measured clock offset is kept before a lower offset may replace it. A higher offset
-     * replaces it at once. Higher offsets are preferred because network delay makes a correct clock seem to be behind.
+     * An acceptor's clock offset falls only to the highest offset that was measured over at least this long. A higher
+     * offset counts at once. Higher offsets are preferred because delay makes a correct clock seem to be behind. The
+     * readings that have waited in the socket of a proposer that hung are as old as the hang was long, but they all
+     * arrive at once.
      */
     private static final long HIGHEST_NANOS = 500_000_000L;
 
@@ -39,11 +41,14 @@ final class LogClock {
 
     /**
      * By acceptor: how far its wall clock is ahead of this process's monotonic clock. {@link #takenNanos} holds the
-     * time at which that offset was measured.
+     * time at which that offset was last set.
      */
     private final long[] offsetMillis = new long[Quorums.ACCEPTORS_MAX];
 
     private final long[] takenNanos = new long[Quorums.ACCEPTORS_MAX];
+
+    /** By acceptor: the highest offset that was measured at {@link #takenNanos} or since. */
+    private final long[] highestMillis = new long[Quorums.ACCEPTORS_MAX];
 
     private boolean isKnown;
     private long ownOffsetMillis;
@@ -59,12 +64,15 @@ final class LogClock {
      * @param members the acceptors whose clocks count
      */
     void onReading(int acceptor, long millis, Ids members, long nowNanos) {
-        if (takenNanos[acceptor] == Time.NEVER) {
+        boolean isFirst = takenNanos[acceptor] == Time.NEVER;
+        if (isFirst) {
             awaitedUntilNanos = nowNanos + AWAITED_NANOS;
         }
         long offset = millis - Math.floorDiv(nowNanos, NANOS_A_MILLI);
+        highestMillis[acceptor] = isFirst ? offset : Math.max(highestMillis[acceptor], offset);
         if (offset >= offsetMillis[acceptor] || !Time.within(takenNanos[acceptor], nowNanos, HIGHEST_NANOS)) {
-            offsetMillis[acceptor] = offset;
+            offsetMillis[acceptor] = highestMillis[acceptor];
+            highestMillis[acceptor] = offset;
             takenNanos[acceptor] = nowNanos;
             follow(members, nowNanos);
         }

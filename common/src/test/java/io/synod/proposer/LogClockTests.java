@@ -73,6 +73,19 @@ class LogClockTests {
     }
 
     @Test
+    void readingsThatWaitedWhileTheProposerHungDoNotSetTheTimeBack() {
+        errorAfter(0, 0, 0);
+        long hungMillis = nowMillis;
+        nowMillis += TimeUnit.MINUTES.toMillis(5);
+
+        for (int reading = 0; reading < 30; reading++) {
+            clock.onReading(reading % 3, TRUE_MILLIS + hungMillis + 10 * reading, Ids.below(3), nanos());
+            assertThat(clock.millis(nanos())).isEqualTo(TRUE_MILLIS + nowMillis);
+        }
+        assertThat(errorAfter(0, 0, 0)).isZero();
+    }
+
+    @Test
     void aValueThatEndsLikeATimestampGivesItsBatchNoTime() {
         Bytes lookalike = new EntryWriter(64).timestamp(7).take();
         EntryWriter batch = new EntryWriter(64).beginValues(new SessionId(1, 0), 1).value(lookalike).endValues();
