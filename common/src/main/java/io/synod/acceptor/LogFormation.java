@@ -319,7 +319,7 @@ final class LogFormation {
         }
         if (status == Status.FORMING || isReplaceable()) {
             told = memberships;
-            if (status == Status.FORMING || memberships.number() > 1) {
+            if (status == Status.FORMING || memberships.number() > 1 || wouldForm(memberships.logId())) {
                 joinIfNamed(memberships, effects);
             }
         } else if (memberships.number() > 1 && memberships.logId().equals(logId)) {
@@ -327,6 +327,11 @@ final class LogFormation {
         }
         // If the members of this log have changed, learners must have delivered instances of this log.
         deliveredHere |= memberships.number() > 1 && memberships.logId().equals(logId);
+    }
+
+    /** An acceptor may have stayed out only because another one was configured wrongly, and has been corrected. */
+    private boolean wouldForm(LogId log) {
+        return log.equals(candidate()) && (!deliveredLog.isKnown() || deliveredLog.equals(log));
     }
 
     private void joinIfNamed(Memberships memberships, Effects effects) {
@@ -533,7 +538,8 @@ final class LogFormation {
                                 ? ": they form logs at different protocol levels; give all the same version and"
                                         + " paxos.cluster.forming-level"
                                 : ": an acceptor was restarted or wiped before the log was formed, or all acceptors"
-                                        + " were restarted or wiped afterwards"));
+                                        + " were restarted or wiped afterwards")
+                        + (continuation == null ? "" : "; or they differ in paxos.cluster.continues"));
                 return;
             }
         }

@@ -596,6 +596,24 @@ class LogFormationTests {
                 .anyMatch(view -> view.reason().contains("paxos.cluster.forming-level"));
     }
 
+    @Test
+    void anAcceptorThatStayedOutForTheMistakeOfAnotherVotesOnceThatOneIsCorrected() {
+        int[] levels = {Levels.LINKS, Levels.LINKS, Levels.OLDEST};
+        Cluster cluster = formingAt(levels);
+        levels[2] = Levels.LINKS;
+        cluster.restart(2);
+        cluster.settle();
+        assertThat(cluster.status(2)).isEqualTo(Status.VOTING);
+        assertThat(cluster.status(0)).isEqualTo(Status.OUT);
+
+        Memberships formed = Memberships.formed(Membership.configured(Levels.LINKS, LAYOUT, Quorums.majority(3), 1)
+                .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3))));
+        cluster.run(0, (acceptor, effects) -> acceptor.onMemberships(formed, 1, effects));
+
+        assertThat(cluster.status(0)).isEqualTo(Status.VOTING);
+        assertThat(cluster.view(0).logId()).isEqualTo(cluster.view(2).logId());
+    }
+
     @ParameterizedTest
     @CsvSource({"2, 3", "3, 2"})
     void aStoreWithoutMembershipsKeepsTheLevelThatItsLogWasFormedAt(int formed, int configured) {
