@@ -34,6 +34,19 @@ public record Levels(int lowest, int highest) {
         }
     }
 
+    /**
+     * Returns the level at which a new log begins that takes over all that a running learner holds. The learner may
+     * have stored less than the change that raised its membership's level. It may also read at the level of a former
+     * log, which its members never spoke.
+     *
+     * @param read the level at which the learner would read its next instance
+     * @param spoken the level of the newest membership that the learner's node knows
+     * @param membership the number of that membership; 0 if the node knows only its own configuration
+     */
+    public static int ofNewLog(int read, int spoken, int membership) {
+        return membership == 0 ? read : Math.min(read, spoken);
+    }
+
     /** Returns the levels as text for people to read, such as {@code 2 and 3} or {@code 2 to 4}. */
     public String inWords() {
         return lowest == highest ? "only " + highest : lowest + (highest == lowest + 1 ? " and " : " to ") + highest;

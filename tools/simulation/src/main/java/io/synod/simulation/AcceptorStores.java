@@ -3,6 +3,7 @@ package io.synod.simulation;
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.acceptor.AcceptorReplay;
 import io.synod.acceptor.AcceptorWrite;
+import io.synod.protocol.Ids;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
@@ -21,8 +22,10 @@ final class AcceptorStores {
 
     private final ClusterChecker checker;
     private final FaultCounters faults;
-    private final int first;
+    /** The acceptors that form the present log. */
+    private Ids founders;
     private final int forgetfulMax;
+    private final boolean mayHalt;
     private final @Nullable AcceptorReplay[] stores;
 
     /** By acceptor: the id of its store; unknown where it has none, or a commit has failed. */
@@ -43,7 +46,8 @@ final class AcceptorStores {
     AcceptorStores(ClusterChecker checker, FaultCounters faults, int first, int spares, int forgetfulMax) {
         this.checker = checker;
         this.faults = faults;
-        this.first = first;
+        this.founders = Ids.below(first);
+        this.mayHalt = forgetfulMax >= first;
         this.forgetfulMax = forgetfulMax;
         this.stores = new AcceptorReplay[first + spares];
         this.usable = new StorageId[first + spares];
@@ -97,8 +101,9 @@ final class AcceptorStores {
         }
     }
 
-    /** All acceptors, which are down, get empty stores to form another log. */
-    void emptyAll() {
+    /** All acceptors, which are down, get empty stores. The given ones will form another log. */
+    void emptyAll(Ids next) {
+        founders = next;
         Arrays.fill(stores, null);
         Arrays.fill(usable, StorageId.UNKNOWN);
         forgot.clear();
@@ -106,7 +111,7 @@ final class AcceptorStores {
 
     private void forget(int acceptor) {
         usable[acceptor] = StorageId.UNKNOWN;
-        forgot.set(acceptor, acceptor < first);
+        forgot.set(acceptor, founders.contains(acceptor));
     }
 
     private DecidedMembers members() {
@@ -131,7 +136,7 @@ final class AcceptorStores {
     boolean isIntact(int acceptor, long instance) {
         // One that could not join the log before another forgot may never learn that all have noted it.
         return (usable[acceptor].isKnown() && members().votes(acceptor, usable[acceptor], instance))
-                || (members().at(instance) == null && acceptor < first && forgot.isEmpty());
+                || (members().at(instance) == null && founders.contains(acceptor) && forgot.isEmpty());
     }
 
     /**
@@ -153,7 +158,6 @@ final class AcceptorStores {
      * from the old.
      */
     boolean mayForget(int acceptor) {
-        boolean mayHalt = forgetfulMax >= first;
         for (long instance : neededMemberships()) {
             int intact = intact(instance, _ -> false);
             boolean isNeeded = mayHalt ? voting(instance) <= 1
@@ -173,6 +177,6 @@ final class AcceptorStores {
     /** One that may still form the log with its store counts too. */
     private boolean hasVotingStore(int acceptor, long instance) {
         return isIntact(acceptor, instance)
-                || (members().at(instance) == null && acceptor < first && !forgot.get(acceptor));
+                || (members().at(instance) == null && founders.contains(acceptor) && !forgot.get(acceptor));
     }
 }

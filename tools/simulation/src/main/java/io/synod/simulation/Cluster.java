@@ -17,7 +17,6 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
-import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.role.Output;
 import io.synod.role.Role;
@@ -143,15 +142,17 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         this.excluder = new Excluder(events, random.fork("excluder"), settings, hostedRoles, this, checker);
         this.readers = new Readers(events, random.fork("readers"), options.load().readNanosMean(), learners,
                 hosts, hostedRoles, checker.log().decided(), checks);
+        Hangs hangs = new Hangs(events, random.fork("hangs"), options, this, faults, trace);
+        Survivors survivors = new Survivors(events, this);
         this.liveness =
-                new LivenessCheck(settings, checker, workload.users(), readers, hostedRoles, acceptorStores,
-                        learnerStores, operator.isActive(), this::isGone);
+                new LivenessCheck(settings, checker, workload.users(), readers, hosts, hostedRoles, acceptorStores,
+                        learnerStores, operator.isActive(), this::isGone, hangs, survivors);
         this.mistakes = new Mistakes(events, random.fork("mistakes"), options.members().mistakeShare(), this, faults);
         this.members = new MembersOperator(events, random.fork("members"), options.members(), this, hostedRoles,
                 mistakes, faults, trace);
         this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, mistakes, faults);
-        this.recoveries = new Recoveries(events, random.fork("recoveries"), options.members().recoveryNanosMean(), this,
-                layout, checker, learnerStores, this::continueAfter, faults);
+        this.recoveries = new Recoveries(events, random.fork("recoveries"), options, this, hangs, faults);
+        listeners.addAll(List.of(hangs, recoveries, survivors));
     }
 
     /** How many hosts of a type there are, members or not. */
@@ -232,7 +233,6 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         operator.start();
         members.start();
         upgrade.start();
-        recoveries.start();
         excluder.start();
         readers.start();
         if (keys != null) {
@@ -279,7 +279,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         }
         List<Role> watched = new ArrayList<>();
         for (Role role : roles.all()) {
-            watched.add(new WatchedRole(role, name, roleFactory.trims(), checker));
+            watched.add(new WatchedRole(role, name, roleFactory.trims(),
+                    checker.newTimeCheck(name, this::trueMillis), checker));
         }
         trace.record(host + " starts life " + start);
         listeners.forEach(listener -> listener.hostStarting(host, roles.client(), roles.learner()));
@@ -310,10 +311,14 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         HostedRoles made = roleFactory.configured(host.type(), host.id(), incarnation, acceptor, learner, own);
         if (made.acceptor() != null) {
             // The wall clock of acceptor 0 is a year ahead of all others.
-            long originMillis = TimeUnit.DAYS.toMillis(host.id() == 0 ? 366 : 1);
-            made.acceptor().useWallClock(_ -> originMillis + TimeUnit.NANOSECONDS.toMillis(events.nowNanos()));
+            long aheadMillis = TimeUnit.DAYS.toMillis(host.id() == 0 ? 365 : 0);
+            made.acceptor().useWallClock(_ -> trueMillis() + aheadMillis);
         }
         return made;
+    }
+
+    private long trueMillis() {
+        return TimeUnit.DAYS.toMillis(1) + TimeUnit.NANOSECONDS.toMillis(events.nowNanos());
     }
 
     @Override
@@ -335,11 +340,9 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     /** Waits until all acceptors have formed the log: without one of them the others could not. */
     @Override
     public void remove(Host host) {
-        for (int acceptor = 0; acceptor < layout.acceptors(); acceptor++) {
-            if (!checker.isFormed(acceptor)) {
-                events.after(SECOND, () -> remove(host));
-                return;
-            }
+        if (!checker.isFormedEverywhere()) {
+            events.after(SECOND, () -> remove(host));
+            return;
         }
         gone = host;
         if (host.isUp()) {
@@ -347,8 +350,13 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         }
     }
 
+    /** A host that hangs cannot stop in good order, and is killed. */
     @Override
     public void stop(Host host, long downNanos) {
+        if (host.isHung()) {
+            crash(host, false, downNanos);
+            return;
+        }
         trace.record(host + " stops");
         faults.crashes++;
         host.stop();
@@ -362,10 +370,14 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     public void empty(Host host, long before) {
         if (host.isUp()) {
             trace.record(host + " is emptied");
-            if (isLearner(host) && checker.delivered(host.id()) > 0) {
+            if (isLearner(host) && checker.delivered(host.id()) > 0 && !checker.isLeftBehind(host.id())) {
                 checker.learnerLeft(host.id(), before);
             }
-            host.stop();
+            if (host.isHung()) {
+                host.crash();
+            } else {
+                host.stop();
+            }
             afterDown(host, true, 0);
         }
     }
@@ -375,7 +387,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             acceptorStores.wipe(host.id());
             configureAnew(host);
         }
-        if (wipe && isLearner(host)) {
+        // A learner that a recovery has left out must never start with its data again.
+        if (isLearner(host) && (wipe || checker.isLeftBehind(host.id()))) {
             learnerStores.wipe(host.id());
             configureAnew(host);
         }
@@ -387,8 +400,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
      * log of their own.
      */
     private void configureAnew(Host host) {
-        Membership newest = checker.log().decided().members().newest();
-        roleFactory.startsAnew(host.type(), host.id(), newest == null ? layout : newest.layout());
+        roleFactory.startsAnew(host.type(), host.id(), checker.members());
     }
 
     /** Whether the host of a learner went down for good. */
@@ -396,23 +408,22 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         return gone != null && gone.id() == learner;
     }
 
-    /**
-     * All acceptors, which are down, lose their stores for good, and another log continues after an instance with the
-     * first members.
-     */
-    private void continueAfter(long last) {
-        Continuation former = Continuation.of(checker.logId(), last, roleFactory.continuation());
-        trace.record("another log continues " + former);
-        faults.recoveries++;
-        acceptorStores.emptyAll();
-        learnerStores.continueWith(former);
-        checker.continueAfter(last);
-        roleFactory.continueWith(former, Math.max(options.members().formingLevel(), checker.log().levelReached()),
-                layout);
-        listeners.forEach(listener -> listener.logEnded(former));
+    /** All acceptors, which are down, lose their stores for good, and another log begins. */
+    void begin(NewLog log) {
+        Continuation next = log.continuation();
+        trace.record("a new log begins: " + log);
+        acceptorStores.emptyAll(log.founders().acceptorIds());
+        learnerStores.continueWith(next);
+        checker.continueAfter(next.instance(), log.founders(), roleFactory.quorumsOf(log.founders()),
+                id -> hosts.stream().anyMatch(host -> isLearner(host) && host.id() == id && host.isUp()));
+        roleFactory.continueWith(next, log.level(), log.founders());
+        listeners.forEach(listener -> listener.logEnded(next));
         members.startAnew();
         mistakes.correctAll();
-        Host wrong = mistakes.errs() ? mistakes.pick(host -> host.type() != NodeType.CLIENT) : null;
+        // A single acceptor would form the log as it is told to, whatever the others are told.
+        boolean isAlone = log.founders().acceptorIds().count() == 1;
+        Host wrong = !mistakes.errs() ? null : mistakes.pick(host -> host.type() != NodeType.CLIENT
+                && !(isAlone && host.type().hosts(RoleType.ACCEPTOR)));
         if (wrong != null) {
             mistakes.made(wrong, roleFactory.misconfigure(NodeId.of(wrong.type(), wrong.id())));
         }
@@ -447,7 +458,6 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         members.rest();
         upgrade.rest();
         mistakes.rest();
-        recoveries.rest();
         network.heal();
         learnerStores.heal();
         listeners.forEach(ClusterListener::heal);
@@ -496,7 +506,14 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
 
     /** Stops all hosts but the survivors, and begins another log from the learners' stores. */
     void recover(List<Host> survivors) {
-        recoveries.recover(survivors::contains, null);
+        if (!recoveries.recover(_ -> false, survivors::contains)) {
+            throw new IllegalStateException("no learner has any of the log");
+        }
+    }
+
+    /** Recovers a healed cluster that has too few acceptors for a quorum, if a learner has any of the log. */
+    boolean recoverIfHalted() {
+        return !liveness.hasQuorums() && checker.isFormed() && recoveries.recover(_ -> false, _ -> true);
     }
 
     /** Gives the line to a host a rate of its own. */
@@ -549,10 +566,12 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
 
     /** The host of the proposer that leads. */
     Host leader() {
-        return hosts.stream().filter(host -> {
-            Proposer proposer = hostedRoles.get(host.index()).proposer();
-            return proposer != null && proposer.view(host.localNanos()).isLeader();
-        }).findFirst().orElseThrow();
+        return hosts.stream().filter(this::leads).findFirst().orElseThrow();
+    }
+
+    boolean leads(Host host) {
+        Proposer proposer = rolesOf(host).proposer();
+        return proposer != null && proposer.view(host.localNanos()).isLeader();
     }
 
     /** Checks what the healed cluster must achieve. */
@@ -652,7 +671,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         listeners.forEach(listener -> listener.output(host, output));
     }
 
-    private static boolean isLearner(Host host) {
+    static boolean isLearner(Host host) {
         return host.type().hosts(RoleType.LEARNER) && host.type() != NodeType.CLIENT;
     }
 
@@ -662,7 +681,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         if (failure instanceof RunFailure found) {
             throw found;
         }
-        if (failure != null && !(failure instanceof IncompatibleNodeException && mistakes.excuses(host))) {
+        if (failure != null && !(failure instanceof IncompatibleNodeException
+                && (mistakes.excuses(host) || (isLearner(host) && checker.isLeftBehind(host.id()))))) {
             throw RunFailure.crash(host.toString(), failure);
         }
         bounds.roundEnded(host);

@@ -233,17 +233,6 @@ final class LearnerStores {
         disks[learner] = backup.restore(newDevice());
     }
 
-    /**
-     * All learners are down and lose their stores, and one gets its backup. Returns an instance at which that backup
-     * may end.
-     */
-    long keepOnlyBackupOf(int learner) {
-        Backup backup = backup(learner);
-        IntStream.range(0, disks.length).forEach(this::wipe);
-        restore(learner, backup);
-        return random.between(backup.earliest(), held(learner));
-    }
-
     /** Another log continues the present one. A store is cut back when its learner starts in that log. */
     void continueWith(Continuation next) {
         continuation = next;

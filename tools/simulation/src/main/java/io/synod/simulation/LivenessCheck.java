@@ -4,12 +4,16 @@ import io.synod.acceptor.AcceptorView;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerView;
 import io.synod.proposer.MembersView;
+import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.ClusterOptions;
+import io.synod.simulation.world.Host;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -23,11 +27,14 @@ final class LivenessCheck {
     private final ClusterChecker checker;
     private final List<User> users;
     private final Readers readers;
+    private final List<Host> hosts;
     private final List<HostedRoles> hostedRoles;
     private final AcceptorStores acceptorStores;
     private final LearnerStores learnerStores;
     private final boolean rejoins;
     private final IntPredicate gone;
+    private final Hangs hangs;
+    private final Survivors survivors;
 
     /**
      * @param rejoins whether an operator tells acceptors to rejoin
@@ -38,27 +45,84 @@ final class LivenessCheck {
             ClusterChecker checker,
             List<User> users,
             Readers readers,
+            List<Host> hosts,
             List<HostedRoles> hostedRoles,
             AcceptorStores acceptorStores,
             LearnerStores learnerStores,
             boolean rejoins,
-            IntPredicate gone) {
+            IntPredicate gone,
+            Hangs hangs,
+            Survivors survivors) {
         this.settings = settings;
         this.checker = checker;
         this.users = users;
         this.readers = readers;
+        this.hosts = hosts;
         this.hostedRoles = hostedRoles;
         this.acceptorStores = acceptorStores;
         this.learnerStores = learnerStores;
         this.rejoins = rejoins;
-        this.gone = gone;
+        this.gone = gone.or(learner -> isHung(RoleType.LEARNER, learner));
+        this.hangs = hangs;
+        this.survivors = survivors;
     }
 
-    /** Whether enough acceptors of the memberships that are needed vote, or can still do so, and have room. */
+    /**
+     * Whether enough acceptors of the memberships that are needed vote, or can still do so, and have room. A host that
+     * hangs does not count, and a log is formed only by all its acceptors.
+     */
     boolean isProgressDemanded() {
-        IntPredicate goneAcceptor = id -> settings.layout().replicas() && gone.test(id);
+        boolean canForm = checker.isFormedEverywhere() || hosts.stream().noneMatch(
+                host -> host.isHung() && isMember(host, RoleType.ACCEPTOR) && !checker.isFormed(host.id()));
+        boolean hasProposer = hosts.stream().noneMatch(Host::isHung) || hosts.stream().anyMatch(
+                host -> isMember(host, RoleType.PROPOSER) && !host.isHung() && knowsAnAcceptor(host));
+        return hasQuorums() && canForm && hasProposer && (canTrim() || !isFull());
+    }
+
+    /** Whether enough acceptors of the memberships that are needed vote, or can still do so. */
+    boolean hasQuorums() {
+        IntPredicate absent = id -> (settings.layout().replicas() && gone.test(id)) || isHung(RoleType.ACCEPTOR, id);
         return Arrays.stream(acceptorStores.neededMemberships())
-                .allMatch(instance -> acceptorStores.spare(instance, goneAcceptor) >= 0) && (canTrim() || !isFull());
+                .allMatch(instance -> acceptorStores.spare(instance, absent) >= 0);
+    }
+
+    private boolean isHung(RoleType role, int id) {
+        return hosts.stream().anyMatch(
+                host -> host.isHung() && host.id() == id && host.type() != NodeType.CLIENT && host.type().hosts(role));
+    }
+
+    private boolean isMember(Host host, RoleType role) {
+        return host.type() != NodeType.CLIENT && host.type().hosts(role)
+                && ids(checker.members(), role).contains(host.id());
+    }
+
+    private static Ids ids(ClusterLayout layout, RoleType role) {
+        return role == RoleType.ACCEPTOR ? layout.acceptorIds()
+                : role == RoleType.PROPOSER ? layout.proposerIds() : layout.learnerIds();
+    }
+
+    /** Whether a host knows an acceptor that votes and answers, from its configuration or its memberships. */
+    boolean knowsAnAcceptor(Host host) {
+        long start = checker.log().decided().members().newestStart();
+        return host.isUp() && hosts.stream().anyMatch(other -> isMember(other, RoleType.ACCEPTOR) && !other.isHung()
+                && acceptorStores.isIntact(other.id(), start)
+                && (host.node().settings().layout().acceptorIds().contains(other.id())
+                        || host.node().memberships().newest().layout().acceptorIds().contains(other.id())));
+    }
+
+    /**
+     * Whether a client or a proposer that answers can find the members that it needs. Until members change, a client
+     * knows only the proposers and learners of its own configuration.
+     */
+    boolean reachesMembers(Host host) {
+        return knowsAnAcceptor(host) && !host.isHung() && (host.type() != NodeType.CLIENT
+                || checker.log().decided().members().newest() != null
+                || (isConfiguredWith(host, RoleType.PROPOSER) && isConfiguredWith(host, RoleType.LEARNER)));
+    }
+
+    private boolean isConfiguredWith(Host client, RoleType role) {
+        return hosts.stream().anyMatch(other -> isMember(other, role) && (role == RoleType.LEARNER || !other.isHung())
+                && ids(client.node().settings().layout(), role).contains(other.id()));
     }
 
     /** The ids of the learners that belong to the cluster. */
@@ -93,10 +157,14 @@ final class LivenessCheck {
                 || acceptor.storedBytes() >= RoleFactory.STORED_BYTES_MAX / 2;
     }
 
-    /** Which values have no outcome yet, or reads no answer; null if all have. */
+    /**
+     * Which values have no outcome yet, or reads no answer; null if all have. A host that hangs wakes up only when the
+     * others have made progress without it.
+     */
     @Nullable
     String openCalls() {
-        String values = openValues();
+        String progress = hangs.obstacle();
+        String values = progress == null ? openValues() : progress;
         for (int id : learners()) {
             if (values == null && readers.waiting(id) > 0 && !checker.isStopped(id) && !isLost(id)) {
                 return readers.waiting(id) + " reads wait at learner " + id;
@@ -133,17 +201,27 @@ final class LivenessCheck {
         if (open != null) {
             return open;
         }
-        long watermark = checker.log().decided().watermark();
-        for (int id : learners()) {
-            if (!gone.test(id) && !checker.isStopped(id) && checker.delivered(id) < watermark && !isLost(id)) {
-                return "learner " + id + " has delivered " + checker.delivered(id) + " of " + watermark;
-            }
+        String behind = learnerBehind(checker.log().decided().watermark());
+        if (behind != null) {
+            return behind;
         }
         if (leaders() != 1) {
             return leaders() + " proposers lead";
         }
         String change = openChange();
-        return change == null ? unaware() : change;
+        String unaware = change == null ? unaware() : change;
+        return unaware == null ? survivors.obstacle() : unaware;
+    }
+
+    /** Which learner that works has not delivered an instance yet; null if all have. */
+    @Nullable
+    String learnerBehind(long instance) {
+        for (int id : learners()) {
+            if (!gone.test(id) && !checker.isStopped(id) && checker.delivered(id) < instance && !isLost(id)) {
+                return "learner " + id + " has delivered " + checker.delivered(id) + " of " + instance;
+            }
+        }
+        return null;
     }
 
     /**
@@ -181,7 +259,7 @@ final class LivenessCheck {
         for (HostedRoles roles : hostedRoles) {
             Learner learner = roles.learner();
             if (learner == null || start == 1 || checker.memberLearners().contains(learner.id())
-                    || checker.isStopped(learner.id())) {
+                    || checker.isStopped(learner.id()) || checker.isLeftBehind(learner.id())) {
                 continue;
             }
             LearnerView view = learner.view(0);

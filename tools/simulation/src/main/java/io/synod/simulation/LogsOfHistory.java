@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class LogsOfHistory implements ClusterListener {
 
     private final History history;
+    private LogId newest = LogId.UNKNOWN;
     private boolean presentLogKnown;
 
     LogsOfHistory(History history) {
@@ -29,11 +30,16 @@ final class LogsOfHistory implements ClusterListener {
 
     @Override
     public void logBegan(LogId log, @Nullable Continuation continued) {
-        if (continued == null) {
+        if (!newest.isKnown()) {
             history.firstLog(log.toString());
+        } else if (continued == null) {
+            // All acceptors have lost their stores, and have formed a log that takes over nothing.
+            history.recovering();
+            history.recovered(log.toString(), newest.toString(), 0);
         } else {
             history.recovered(log.toString(), continued.log().toString(), continued.instance());
         }
+        newest = log;
         presentLogKnown = true;
     }
 }

@@ -46,11 +46,15 @@ final class Mistakes {
         return errs;
     }
 
-    /** Returns a host without an acceptor and without a mistake, of those that fit; null if there is none. */
+    /**
+     * Returns a host without a mistake, of those that fit; null if there is none. The host keeps its stores when the
+     * operator restarts it.
+     */
     @Nullable
     Host pick(Predicate<Host> fits) {
         List<Host> hosts = victim.hosts().stream().filter(fits)
-                .filter(host -> !host.type().hosts(RoleType.ACCEPTOR) && !corrections.containsKey(host)).toList();
+                .filter(host -> !(host.type().hosts(RoleType.ACCEPTOR) && host.disk().isMemory()))
+                .filter(host -> !corrections.containsKey(host)).toList();
         return hosts.isEmpty() ? null : hosts.get(random.between(0, hosts.size() - 1));
     }
 

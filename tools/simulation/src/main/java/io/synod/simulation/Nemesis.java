@@ -123,7 +123,7 @@ final class Nemesis {
     private void crashOne(Predicate<Host> among) {
         List<Host> candidates = victim.hosts().stream()
                 .filter(among)
-                .filter(Host::isUp)
+                .filter(host -> host.isUp() && !host.isHung())
                 .toList();
         if (!candidates.isEmpty()) {
             crash(pick(candidates));

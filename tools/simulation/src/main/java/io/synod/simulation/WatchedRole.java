@@ -12,6 +12,7 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.ReadAnswer;
@@ -24,6 +25,7 @@ import io.synod.role.Sender;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.ProposalCheck;
 import io.synod.simulation.check.ReadCheck;
+import io.synod.simulation.check.TimeCheck;
 import io.synod.simulation.check.TrimCheck;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +41,15 @@ final class WatchedRole implements Role {
     private final @Nullable TrimCheck trims;
     private final ProposalCheck proposals;
     private final ReadCheck reads;
+    private final TimeCheck times;
 
     /** @param trims what an acceptor goes by when it trims */
-    WatchedRole(Role role, NodeId self, TrimCheck.Limits trims, ClusterChecker checker) {
+    WatchedRole(Role role, NodeId self, TrimCheck.Limits trims, TimeCheck times, ClusterChecker checker) {
         this.role = role;
         this.self = self;
         this.checker = checker;
         this.proposals = checker.newProposalCheck(self);
+        this.times = times;
         this.reads = new ReadCheck(self);
         this.trims = role.type() == RoleType.ACCEPTOR ? new TrimCheck(self, trims) : null;
     }
@@ -92,6 +96,9 @@ final class WatchedRole implements Role {
         }
         if (message instanceof PromisePage page && role.type() == RoleType.PROPOSER) {
             proposals.received(from.id(), page);
+        }
+        if (message instanceof ClockReading) {
+            times.reading(nowNanos);
         }
         if (message instanceof ReadAnswer answer) {
             reads.answered(from.id(), answer);
@@ -183,6 +190,9 @@ final class WatchedRole implements Role {
                     if (effects.now().get(i).message() instanceof Accept accept
                             && !checker.isOfLostLog(accept.ballot())) {
                         proposals.proposed(accept);
+                        if (checker.isNew(accept)) {
+                            times.proposed(accept, checker.levelAt(accept.instance()), nowNanos);
+                        }
                     }
                 }
             }

@@ -31,6 +31,16 @@ public final class ProposerMutants {
         };
     }
 
+    /** A leader that has just started proposes values at once, although it would soon know the log's time. */
+    public static Roles doesNotWaitForTheTime() {
+        return with(new ProposerRules() {
+            @Override
+            boolean waitsForTime(long awaitedUntilNanos, long nowNanos) {
+                return false;
+            }
+        });
+    }
+
     /** Of two reported batches it proposes the one of the lower ballot. */
     public static Roles takesALowerReportedValue() {
         return with(new ProposerRules() {

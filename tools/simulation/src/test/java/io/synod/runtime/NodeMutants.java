@@ -67,6 +67,16 @@ public final class NodeMutants {
         });
     }
 
+    /** Nodes leave their log only if a majority of its acceptors name another, so never for a log on other hosts. */
+    public static Roles followsOnlyAMajority() {
+        return with(_ -> true, new NodeRules() {
+            @Override
+            boolean leavesLog(int gone, int acceptors, boolean isSilent) {
+                return super.leavesLog(gone, acceptors, false);
+            }
+        });
+    }
+
     /** Nodes take part in a log whatever they are configured to take over from a former one. */
     public static Roles takesOverWhatItLikes() {
         return with(_ -> true, new NodeRules() {

@@ -85,7 +85,7 @@ class SurvivorsTests {
         for (int recovery = 0; recovery < 3; recovery++) {
             run.cluster.recover(survivors);
             run.run(5 * SECOND);
-            run.propose(DirectedRun.change(List.of(), List.of("learner-1")), 100);
+            run.propose(DirectedRun.change(List.of("learner-1=moved:1"), List.of()), 100);
             run.run(2 * SECOND);
         }
         run.cluster.stop(other, 1_000 * SECOND);

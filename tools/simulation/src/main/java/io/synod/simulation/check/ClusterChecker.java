@@ -33,9 +33,14 @@ import io.synod.role.Output;
 import io.synod.role.Write;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -44,8 +49,8 @@ import java.util.stream.IntStream;
  */
 public final class ClusterChecker {
 
-    private final ClusterLayout layout;
-    private final Quorums quorums;
+    /** The members with which the present log begins. */
+    private ClusterLayout founders;
     private final int trimMin;
     private final Checks checks;
     private final LogMirror log;
@@ -68,6 +73,9 @@ public final class ClusterChecker {
     private final List<LearnerMirror> learners;
     private final Map<Long, Long> hashes = new TreeMap<>();
     private final Map<Ballot, LogId> logsOfBallots = new TreeMap<>();
+    private final LogLevels levels;
+    private final Map<Integer, LeftBehindLearner> leftBehind = new HashMap<>();
+    private final Set<Long> proposedBatches = new HashSet<>();
 
     /**
      * @param spares how many acceptors there are beside the first members
@@ -77,12 +85,12 @@ public final class ClusterChecker {
     public ClusterChecker(ClusterLayout layout, Quorums quorums, int spares, int learners, int trimMin,
             Checks checks) {
         int ids = layout.acceptors() + spares;
-        this.layout = layout;
-        this.quorums = quorums;
+        this.founders = layout;
+        this.levels = new LogLevels(checks);
         this.trimMin = trimMin;
         this.checks = checks;
         this.log = new LogMirror(quorums, checks);
-        this.formation = new LogFormationCheck(quorums, ids, checks);
+        this.formation = new LogFormationCheck(layout.acceptorIds(), ids, checks);
         this.acceptors = new AcceptorMirror[ids];
         this.commitFailed = new boolean[ids];
         this.learners = IntStream.range(0, learners)
@@ -96,8 +104,27 @@ public final class ClusterChecker {
 
     /** Returns a check for one incarnation of a proposer. */
     public ProposalCheck newProposalCheck(NodeId proposer) {
-        return new ProposalCheck(proposer.toString(), acceptors.length, quorums.phase1(), log.decided().members(),
-                checks);
+        return new ProposalCheck(proposer.toString(), acceptors.length, log.decided().members(), checks);
+    }
+
+    /** Returns a check for one incarnation of a proposer. */
+    public TimeCheck newTimeCheck(NodeId proposer, LongSupplier trueMillis) {
+        return new TimeCheck(proposer, trueMillis, checks);
+    }
+
+    /** Notes that a batch is proposed, and returns whether that happens for the first time. */
+    public boolean isNew(Accept accept) {
+        return proposedBatches.add(accept.value().checksum());
+    }
+
+    /** The protocol level of an instance. */
+    public int levelAt(long instance) {
+        return levels.at(instance, log.decided().members());
+    }
+
+    /** The protocol level of the next instance. */
+    public int level() {
+        return levelAt(log.decided().watermark() + 1);
     }
 
     /** Whether the log is formed. */
@@ -110,9 +137,9 @@ public final class ClusterChecker {
         return acceptors[acceptor] != null && acceptors[acceptor].logId().isKnown();
     }
 
-    /** Whether the stores of all acceptors record that the log is formed. */
+    /** Whether the stores of all founders record that the log is formed. */
     public boolean isFormedEverywhere() {
-        return IntStream.range(0, layout.acceptors()).allMatch(this::isFormed);
+        return IntStream.range(0, acceptors.length).filter(founders.acceptorIds()::contains).allMatch(this::isFormed);
     }
 
     /** Whether a log was lost with the stores of all acceptors. */
@@ -145,7 +172,8 @@ public final class ClusterChecker {
 
     /** All acceptors have lost their stores: nothing of the log is left but what learners have. */
     private void loseLog() {
-        formation.lose();
+        formation.lose(founders.acceptorIds());
+        levels.continueAfter(0, log.decided().members());
         log.startAnew();
         dropped = 0;
         hashes.clear();
@@ -153,10 +181,20 @@ public final class ClusterChecker {
         learners.forEach(LearnerMirror::loseLog);
     }
 
-    /** The stores of all acceptors are gone for good, and another log will continue after an instance. */
-    public void continueAfter(long last) {
-        formation.lose();
+    /**
+     * The stores of all acceptors are gone for good, and another log will continue after an instance.
+     *
+     * @param runsOn whether a learner keeps running in the log that it is in
+     */
+    public void continueAfter(long last, ClusterLayout members, Quorums quorums, IntPredicate runsOn) {
+        IntStream.range(0, learners.size()).filter(runsOn).forEach(learner -> leftBehind.computeIfAbsent(learner,
+                _ -> new LeftBehindLearner(learner, delivered(learner), log.decided(), checks)));
+        founders = members;
+        formation.lose(members.acceptorIds());
+        levels.continueAfter(last, log.decided().members());
         log.continueAfter(last);
+        log.decided().members().formWith(quorums);
+        excluded.clear();
         Arrays.fill(acceptors, null);
         dropped = 0;
         takenOver = last;
@@ -177,18 +215,34 @@ public final class ClusterChecker {
 
     /** A learner starts, with everything up to an instance; {@code durable} says whether it has a store. */
     public void learnerStarted(int learner, long remembered, boolean durable) {
+        leftBehind.remove(learner);
         learners.get(learner).restart(remembered, durable);
     }
 
     /** A learner starts on the store of another log, in which it had delivered up to an instance. */
     public void learnerStartedElsewhere(int learner, long remembered) {
+        leftBehind.remove(learner);
         learners.get(learner).restartElsewhere(remembered);
     }
 
-    /** The learners that belong to the cluster: until members change, those that it was formed with. */
-    public Ids memberLearners() {
+    /** Whether a learner has started on the store of another log, or with a wrong configuration. */
+    public boolean isElsewhere(int learner) {
+        return learners.get(learner).isElsewhere();
+    }
+
+    /** Whether a learner has not started since it was left running in a former log. */
+    public boolean isLeftBehind(int learner) {
+        return leftBehind.containsKey(learner);
+    }
+
+    /** The nodes that belong to the cluster: until members change, those that its log was formed with. */
+    public ClusterLayout members() {
         Membership newest = log.decided().members().newest();
-        return (newest == null ? layout : newest.layout()).learnerIds();
+        return newest == null ? founders : newest.layout();
+    }
+
+    public Ids memberLearners() {
+        return members().learnerIds();
     }
 
     /** An operator asks acceptors not to wait for a learner. */
@@ -230,7 +284,9 @@ public final class ClusterChecker {
 
     /** What a learner delivered up to an instance has become durable. */
     public void learnerStored(int learner, long through) {
-        learners.get(learner).store(through);
+        if (!isLeftBehind(learner)) {
+            learners.get(learner).store(through);
+        }
     }
 
     /** A learner finds an instance of its store damaged. */
@@ -283,12 +339,15 @@ public final class ClusterChecker {
             case AcceptorWrite.LogFormed formed -> {
                 mirror.writeLogId(formed.logId());
                 formation.formed(acceptor, mirror.known(acceptor), formed.logId(), isAdded(acceptor, mirror));
-                if (!later.get(acceptor) && acceptor < layout.acceptors()) {
+                if (!later.get(acceptor) && founders.acceptorIds().contains(acceptor)) {
                     log.decided().members().formed(acceptor, mirror.known(acceptor));
                 }
             }
             case AcceptorWrite.MembershipsKnown(Memberships memberships) -> {
                 formation.belongs(acceptor, memberships);
+                if (memberships.number() == 1) {
+                    levels.formed(memberships.newest().level());
+                }
                 checks.that(
                         memberships.number() == 1
                                 || memberships.newest().equals(log.decided().members().at(memberships.start())),
@@ -422,7 +481,8 @@ public final class ClusterChecker {
             return;
         }
         if (!report.logId().equals(formation.log())) {
-            checks.that(learners.get(from.id()).isElsewhere(), "S9", "%s reports on log %s", from, report.logId());
+            checks.that(isElsewhere(from.id()) || isLeftBehind(from.id()), "S9", "%s reports on log %s", from,
+                    report.logId());
             return;
         }
         checks.that(
@@ -448,7 +508,7 @@ public final class ClusterChecker {
     /** A learner has recorded a report, which leaves later: in a replica perhaps only after a commit. */
     public void recorded(int learner, Report report) {
         checks.that(
-                report.held() <= learners.get(learner).durable(),
+                report.held() <= learners.get(learner).durable() || isLeftBehind(learner),
                 "S9",
                 "learner %d reports %d as durable, but it is only up to %d",
                 learner,
@@ -463,6 +523,14 @@ public final class ClusterChecker {
 
     /** A learner hands an output to its service. */
     public void output(int learner, Output output) {
+        LeftBehindLearner former = leftBehind.get(learner);
+        if (former != null) {
+            former.output(output);
+            if (output instanceof LearnerStopped) {
+                learners.get(learner).stop();
+            }
+            return;
+        }
         switch (output) {
             case Delivered delivered -> learners.get(learner).deliver(delivered, log);
             case LearnerRestored restored ->

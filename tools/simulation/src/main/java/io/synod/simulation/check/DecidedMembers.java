@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Who decides each instance, as it follows from the decided log alone (rule M1). */
 public final class DecidedMembers {
 
-    private final Quorums first;
+    private Quorums first;
     /** By the first instance that they decide; those that the log was formed with are not among them. */
     private final TreeMap<Long, Membership> byStart = new TreeMap<>();
     /** By acceptor: the store that formed the log. */
@@ -45,6 +45,16 @@ public final class DecidedMembers {
         byStart.clear();
         founders.clear();
         newest = 1;
+    }
+
+    /** The next log is formed with these quorums. */
+    void formWith(Quorums quorums) {
+        first = quorums;
+    }
+
+    /** The members that the log has decided on, by the first instance that they decide. */
+    Map<Long, Membership> byStart() {
+        return byStart;
     }
 
     /** Returns who decides an instance; null for those that the log was formed with. */

@@ -1,7 +1,7 @@
 package io.synod.simulation.check;
 
+import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
-import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Memberships;
 import java.util.Arrays;
@@ -22,14 +22,15 @@ final class LogFormationCheck {
     /** By the acceptor that noted, also with stores that it lost, and the one whose storage id was noted. */
     private final List<List<Set<StorageId>>> noted;
     private final StorageId[] voters;
+    private Ids founders;
     private LogId log = LogId.UNKNOWN;
     private final Set<LogId> lost = new HashSet<>();
 
     /** @param ids one more than the highest id of an acceptor, to be added later ones among them */
-    LogFormationCheck(Quorums quorums, int ids, Checks checks) {
+    LogFormationCheck(Ids founders, int ids, Checks checks) {
         this.checks = checks;
-        int acceptors = quorums.acceptors();
-        this.noted = IntStream.range(0, acceptors)
+        this.founders = founders;
+        this.noted = IntStream.range(0, ids)
                 .mapToObj(_ -> sets(ids))
                 .toList();
         this.voters = new StorageId[ids];
@@ -47,8 +48,9 @@ final class LogFormationCheck {
         return log;
     }
 
-    /** No acceptor has a store of the log any more, so another may be formed. */
-    void lose() {
+    /** No acceptor has a store of the log any more, so the given acceptors may form another. */
+    void lose(Ids next) {
+        founders = next;
         lost.add(log);
         log = LogId.UNKNOWN;
         Arrays.fill(voters, StorageId.UNKNOWN);
@@ -60,9 +62,7 @@ final class LogFormationCheck {
     }
 
     void noted(int by, int acceptor, StorageId storageId) {
-        if (by < noted.size()) {
-            noted.get(by).get(acceptor).add(storageId);
-        }
+        noted.get(by).get(acceptor).add(storageId);
     }
 
     /**
@@ -77,7 +77,7 @@ final class LogFormationCheck {
         for (int other = 0; other < noted.size() && !added; other++) {
             Set<StorageId> known = noted.get(other).get(acceptor);
             checks.that(
-                    other == acceptor || known.contains(own),
+                    other == acceptor || !founders.contains(other) || known.contains(own),
                     "S10",
                     "acceptor %d of storage id %s joins log %s, but acceptor %d has noted %s",
                     acceptor,

@@ -1,7 +1,6 @@
 package io.synod.simulation.check;
 
 import io.synod.protocol.Quorums;
-import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.Place;
 import io.synod.simulation.check.SubmittedValues.Position;
 import java.util.ArrayList;
@@ -71,18 +70,6 @@ public final class LogMirror {
     /** Whether the log has reached a protocol level with streams. */
     public boolean hasStreams() {
         return sessions.hasStreams();
-    }
-
-    /** The highest protocol level that a change of members has set for the next instance; 0 if there is none. */
-    public int levelReached() {
-        int level = 0;
-        for (long instance = 1; instance <= decided.watermark(); instance++) {
-            LogEntry.Members change = LogEntry.Members.in(decided.decided(instance));
-            if (change != null && instance + change.distance() <= decided.watermark() + 1) {
-                level = Math.max(level, change.next().level());
-            }
-        }
-        return level;
     }
 
     /** The consumers after an instance; all instances up to it must be decided. */

@@ -1,7 +1,6 @@
 package io.synod.simulation.check;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.membership.Membership;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.PromisePage;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class ProposalCheck {
 
     private final String proposer;
-    private final int phase1;
+    /** The size of a phase-1 quorum, by the instance. */
+    private final LongToIntFunction phase1;
     private final @Nullable DecidedMembers members;
     private final Checks checks;
     private final List<List<PromisePage>> pages = new ArrayList<>();
@@ -30,11 +31,16 @@ public final class ProposalCheck {
     private long trimPoint;
 
     public ProposalCheck(String proposer, int acceptors, int phase1, Checks checks) {
-        this(proposer, acceptors, phase1, null, checks);
+        this(proposer, acceptors, _ -> phase1, null, checks);
+    }
+
+    ProposalCheck(String proposer, int acceptors, DecidedMembers members, Checks checks) {
+        this(proposer, acceptors, instance -> members.quorumsAt(instance).phase1(), members, checks);
     }
 
     /** @param members who decides each instance; null where all acceptors always do */
-    ProposalCheck(String proposer, int acceptors, int phase1, @Nullable DecidedMembers members, Checks checks) {
+    private ProposalCheck(String proposer, int acceptors, LongToIntFunction phase1, @Nullable DecidedMembers members,
+            Checks checks) {
         this.members = members;
         this.proposer = proposer;
         this.phase1 = phase1;
@@ -93,13 +99,12 @@ public final class ProposalCheck {
                 proposer,
                 instance,
                 trimPoint);
-        Membership deciding = members == null ? null : members.at(instance);
         Map<Integer, @Nullable AcceptedEntry> reports = new LinkedHashMap<>();
         for (int acceptor = 0; acceptor < pages.size(); acceptor++) {
             report(acceptor, instance, reports);
         }
         checks.that(
-                isAllowed(reports, deciding, checksum),
+                isAllowed(reports, phase1.applyAsInt(instance), checksum),
                 "S4",
                 "%s proposes %x in instance %d at %s; the pages that it has report %s there",
                 proposer,
@@ -133,14 +138,13 @@ public final class ProposalCheck {
     }
 
     /** Whether some phase-1 quorum of the reports allows the batch. */
-    private boolean isAllowed(Map<Integer, @Nullable AcceptedEntry> reports, @Nullable Membership deciding,
-            long checksum) {
-        if (isQuorum(reports, deciding, Ballot.NONE)) {
+    private static boolean isAllowed(Map<Integer, @Nullable AcceptedEntry> reports, int quorum, long checksum) {
+        if (isQuorum(reports, quorum, Ballot.NONE)) {
             return true;
         }
         for (AcceptedEntry report : reports.values()) {
             if (report != null && report.value().checksum() == checksum
-                    && isQuorum(reports, deciding, report.ballot())) {
+                    && isQuorum(reports, quorum, report.ballot())) {
                 return true;
             }
         }
@@ -148,10 +152,9 @@ public final class ProposalCheck {
     }
 
     /** Whether a phase-1 quorum reports nothing above a ballot. */
-    private boolean isQuorum(Map<Integer, @Nullable AcceptedEntry> reports, @Nullable Membership deciding,
-            Ballot highest) {
+    private static boolean isQuorum(Map<Integer, @Nullable AcceptedEntry> reports, int quorum, Ballot highest) {
         long low = reports.values().stream().filter(report -> report == null || !report.ballot().isAbove(highest))
                 .count();
-        return low >= (deciding == null ? phase1 : deciding.quorums().phase1());
+        return low >= quorum;
     }
 }

@@ -24,6 +24,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param moveNanosMean between changes of some client's address
  * @param learnerDamageNanosMean between instances that some learner finds damaged in its store
  * @param learnerGoneNanos when some learner or replica goes down for good
+ * @param hangNanosMean between hangs of some node, unless one hangs already
  */
 public record FaultOptions(
         long acceptorCrashNanosMean,
@@ -43,7 +44,8 @@ public record FaultOptions(
         long garbageNanosMean,
         long moveNanosMean,
         long learnerDamageNanosMean,
-        long learnerGoneNanos) {
+        long learnerGoneNanos,
+        long hangNanosMean) {
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -87,7 +89,8 @@ public record FaultOptions(
                 sometimes(random, calm, 0.5, 5),
                 sometimes(random, calm, 0.3, 10),
                 learnerDamage(random.fork("learner damage"), calm, mix, cluster.layout().learners()),
-                mix == Mix.FULL ? random.fork("learner gone").between(SECOND, 20 * SECOND) : 0);
+                mix == Mix.FULL ? random.fork("learner gone").between(SECOND, 20 * SECOND) : 0,
+                mix == Mix.BROAD || mix == Mix.OPERATIONS ? sometimes(random.fork("hangs"), false, 0.35, 20) : 0);
     }
 
     private static long rejoin(SeededRandom random, Mix mix) {

@@ -6,7 +6,7 @@ import io.synod.simulation.random.SeededRandom;
 /**
  * What operators do to the cluster. Each operation is drawn on its own, and none waits for another.
  *
- * @param spares how many acceptors run beside the first members, to be added
+ * @param spares how many acceptors run beside the first members, to be added or to take a backup
  * @param spareLearners how many learners do; in a cluster of replicas those of the same nodes
  * @param changeNanosMean the mean time between two looks at whether something can be changed; 0 if nobody looks
  * @param distance how many instances after the one in which they are decided members take over
@@ -37,9 +37,10 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
         // What learners keep in memory alone can be continued by no other log.
         boolean recovers = isDrawn(random.fork("recovers"), mix, Mix.RECOVERIES, 0.15) && !cluster.learnerMemory();
         boolean upgrades = isDrawn(random.fork("upgrades"), mix, Mix.OPERATIONS, 0.15);
-        int spares = changes ? random.between(1, Math.max(1, ACCEPTORS_MAX - cluster.layout().acceptors() + 1)) : 0;
+        boolean hasSpares = changes || (recovers && random.fork("other hosts").nextBoolean());
+        int spares = hasSpares ? random.between(1, Math.max(1, ACCEPTORS_MAX - cluster.layout().acceptors() + 1)) : 0;
         return new MemberOptions(spares,
-                cluster.layout().replicas() || !changes ? spares : random.fork("learners").between(0, 2),
+                cluster.layout().replicas() || !hasSpares ? spares : random.fork("learners").between(0, 2),
                 changes ? random.between(SECOND / 10, SECOND) : 0,
                 cluster.inFlightMax() + random.pick(0, 1, 20),
                 recovers ? random.between(2 * SECOND, mix == Mix.RECOVERIES ? 10 * SECOND : 30 * SECOND) : 0,

@@ -15,6 +15,9 @@ public final class FaultCounters {
     public long partitions;
     public long clogs;
     public long pauses;
+    public long hangs;
+    /** How often the healed cluster had to make progress while a host hung. */
+    public long hangsOutlasted;
     public long crashes;
     public long forgotten;
     public long rejoined;
@@ -29,6 +32,12 @@ public final class FaultCounters {
     public long memberChanges;
     public long recoveries;
     public long restores;
+    /** The restores of a backup that had been restored before. */
+    public long repeatedRestores;
+    /** The new logs that began with other members than the former log ended with. */
+    public long otherFounders;
+    /** The hosts that kept running when a new log began. */
+    public long survivors;
     public long upgrades;
     public long mistakes;
 
@@ -39,7 +48,7 @@ public final class FaultCounters {
 
     /** The faults of nodes, disks and links, without those of single datagrams. */
     public long nodeFaults() {
-        return partitions + clogs + pauses + crashes + moves + slowDisks + failedCommits + damagedLearners
+        return partitions + clogs + pauses + hangs + crashes + moves + slowDisks + failedCommits + damagedLearners
                 + fullLearners + failedLearners + misledLearners;
     }
 
@@ -57,6 +66,8 @@ public final class FaultCounters {
         partitions += other.partitions;
         clogs += other.clogs;
         pauses += other.pauses;
+        hangs += other.hangs;
+        hangsOutlasted += other.hangsOutlasted;
         crashes += other.crashes;
         forgotten += other.forgotten;
         rejoined += other.rejoined;
@@ -71,6 +82,9 @@ public final class FaultCounters {
         memberChanges += other.memberChanges;
         recoveries += other.recoveries;
         restores += other.restores;
+        repeatedRestores += other.repeatedRestores;
+        otherFounders += other.otherFounders;
+        survivors += other.survivors;
         upgrades += other.upgrades;
         mistakes += other.mistakes;
     }
@@ -81,11 +95,14 @@ public final class FaultCounters {
                 + straggled + " overtaken, " + deferred + " held, " + garbled + " garbled, " + forged + " forged, "
                 + overflowed + " overflowed; nodes: " + crashes + " crashes (" + forgotten + " that forgot, " + rejoined
                 + " that rejoined), " + pauses
-                + " pauses, " + partitions + " partitions, " + clogs + " clogged links, " + moves + " moves, "
+                + " pauses, " + hangs + " hangs (" + hangsOutlasted + " with progress demanded), "
+                + partitions + " partitions, " + clogs + " clogged links, " + moves + " moves, "
                 + slowDisks + " slow disks, " + failedCommits + " failed commits, " + damagedLearners
                 + " damaged learners, " + fullLearners + " full, " + failedLearners + " failed, " + misledLearners
                 + " on another log, " + wrongBatches + " wrong batches given, " + memberChanges
-                + " changes of members, " + recoveries + " recoveries (" + restores + " from a backup), "
+                + " changes of members, " + recoveries + " recoveries (" + restores + " from a backup, "
+                + repeatedRestores + " from the same again, " + otherFounders + " with other members; " + survivors
+                + " survivors), "
                 + upgrades + " upgrades, " + mistakes + " mistakes of operators";
     }
 }

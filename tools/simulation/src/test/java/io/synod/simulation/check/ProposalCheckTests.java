@@ -88,7 +88,7 @@ class ProposalCheckTests {
         for (int acceptor = 0; acceptor < 3; acceptor++) {
             members.formed(acceptor, STORAGE_IDS.get(acceptor));
         }
-        ProposalCheck ofMembers = new ProposalCheck("proposer-0", 3, 2, members, new Checks());
+        ProposalCheck ofMembers = new ProposalCheck("proposer-0", 3, members, new Checks());
         ofMembers.received(0, of(new StorageId(1, 9)));
         ofMembers.received(1, of(STORAGE_IDS.get(1)));
         assertThatThrownBy(() -> ofMembers.proposed(new Accept(OWN, 5, A))).hasMessageStartingWith("S4");
