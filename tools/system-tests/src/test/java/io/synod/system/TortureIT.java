@@ -10,34 +10,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults of every kind under load, and the whole history checked afterwards (rules S7, S8, S9, L1). */
+/** Faults of every kind while every door is used, and the whole history judged by the model of the promises. */
 @Tag(Tags.FAULTS)
 @Isolated("its load takes the processors")
 class TortureIT {
 
-    private static final String MINUTES = "1.25";
-    private static final Duration RUN_MAX = Duration.ofMinutes(5);
+    private static final Duration RUN_MAX = Duration.ofMinutes(15);
     private static final int SEEDS = 1_000_000;
+    /** The first seconds of this seed have a partition, a backup and a restore, and they start no process. */
+    private static final int SHORT_SEED = 27_515;
 
     @TempDir
     private Path directory;
 
+    /** Replicas are the shape with the fewest processes that has all doors. */
     @Test
+    @Tag(Tags.MAIN_PATH)
     void nothingIsLostOrDoubledWithASeedThatIsAlwaysTheSame() {
-        torture(new Synod(directory), 1);
+        torture(new Synod(directory), "replicas", "0.25", SHORT_SEED);
     }
 
     /** The seed is in the build's output. */
-    @Test
-    void norWithASeedOfThisRunAlone() {
-        torture(Synod.asShipped(directory, Map.of()), ThreadLocalRandom.current().nextInt(SEEDS));
+    @ParameterizedTest
+    @ValueSource(strings = {"roles", "replicas", "embedded"})
+    void norWithASeedOfThisRunAlone(String shape) {
+        torture(Synod.asShipped(directory, Map.of()), shape, "1.5", ThreadLocalRandom.current().nextInt(SEEDS));
     }
 
-    private static void torture(Synod synod, int seed) {
-        System.err.println("TortureIT: seed " + seed);
-        Synod.Result result = synod.run(RUN_MAX, "torture", "--minutes", MINUTES, "--seed", String.valueOf(seed));
+    private static void torture(Synod synod, String shape, String minutes, int seed) {
+        System.err.println("TortureIT: " + shape + ", seed " + seed);
+
+        Synod.Result result =
+                synod.run(RUN_MAX, "torture", "--shape", shape, "--minutes", minutes, "--seed", String.valueOf(seed));
+
         assertThat(result.exit()).as("seed %s: %s%s", seed, result.out(), result.err()).isZero();
-        assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("lock +[1-9]");
+        assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("faults +[1-9]")
+                .containsPattern("lock +[1-9]");
     }
 }
