@@ -2,10 +2,7 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.protocol.NodeType;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.IntFunction;
 
 /** Finds ports for clusters that a command starts for itself. */
@@ -27,21 +24,10 @@ public final class FreePorts {
         SecureRandom random = new SecureRandom();
         for (int i = 0; i < TRIES; i++) {
             ClusterPlan plan = planAt.apply(random.nextInt(OFFSET_MIN, OFFSET_MAX));
-            if (PortOwners.taken(plan, withNewcomers(plan)).isEmpty()) {
+            if (PortOwners.taken(plan, plan.services()).isEmpty()) {
                 return plan;
             }
         }
         throw new CommandFailure(ExitStatus.FAILED, "found no free ports in " + TRIES + " tries");
-    }
-
-    /** All of a plan, and one more of each kind, which may be added later. */
-    private static List<ServiceName> withNewcomers(ClusterPlan plan) {
-        List<ServiceName> services = new ArrayList<>(plan.services());
-        for (NodeType type : ServiceName.TYPES) {
-            if (type != NodeType.CLIENT && plan.count(type) > 0) {
-                services.add(new ServiceName(type, plan.count(type)));
-            }
-        }
-        return services;
     }
 }

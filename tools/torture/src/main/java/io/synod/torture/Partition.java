@@ -72,7 +72,7 @@ final class Partition implements AutoCloseable {
      * Returns the UDP ports that a process has bound; none if it does not run. The application in an embedded member
      * sends from a port that the system has chosen.
      */
-    static Set<Integer> udpPortsOf(long pid) {
+    private static Set<Integer> udpPortsOf(long pid) {
         Set<String> sockets = new HashSet<>();
         Set<Integer> ports = new TreeSet<>();
         Path process = PROC.resolve(String.valueOf(pid));

@@ -13,9 +13,9 @@ import java.util.SplittableRandom;
 /**
  * Draws the faults of a run. They follow only from the seed, the time and the founding processes.
  *
- * <p>Disturbances and procedures each come in rounds, and a round has every kind in a random order. The first rounds
- * are dense, so that a short run meets many kinds. Later rounds leave more time between faults, above all between those
- * that start processes, because starting a JVM is what a torture spends most of its processor time on.
+ * <p>Disturbances and procedures each come in rounds, in which the kinds have a random order. The first rounds are
+ * dense, so that a short run meets many kinds. Later rounds leave more time between faults, and only some of them kill
+ * processes, because a torture spends most of its processor time on starting JVMs.
  */
 final class Schedule {
 
@@ -28,15 +28,16 @@ final class Schedule {
     private static final Span FIRST_DISTURBANCE_GAP = new Span(500, 2_000);
     private static final Span DISTURBANCE_GAP = new Span(1_000, 14_000);
     private static final Span FIRST_PROCEDURE_GAP = new Span(4_000, 12_000);
-    private static final Span PROCEDURE_GAP = new Span(40_000, 80_000);
+    private static final Span PROCEDURE_GAP = new Span(80_000, 120_000);
     private static final Span DISTURBANCE = new Span(200, 6_000);
     /** A partition outlasts an election, and often the deadlines of calls. */
     private static final Span PARTITION = new Span(2_000, 15_000);
     private static final Span HANG = new Span(15_000, 45_000);
     private static final int LOSS_PERCENT_MAX = 40;
-    private static final int ROUNDS_A_KILL_ALL = 4;
+    private static final int ROUNDS_A_KILL = 2;
+    private static final int ROUNDS_A_KILL_ALL = 5;
 
-    private static final List<Kind> DISTURBANCES = List.of(Kind.KILL, Kind.PAUSE, Kind.HANG, Kind.SLOW, Kind.CUT_IN,
+    private static final List<Kind> DISTURBANCES = List.of(Kind.PAUSE, Kind.HANG, Kind.SLOW, Kind.CUT_IN,
             Kind.CUT_OUT, Kind.CUT_LINK, Kind.PARTITION, Kind.LOSS, Kind.FILL);
     /** These disturbances cost nothing, so all rounds but the first have them twice. */
     private static final List<Kind> CHEAP = List.of(Kind.PAUSE, Kind.CUT_LINK, Kind.PARTITION, Kind.LOSS);
@@ -86,6 +87,9 @@ final class Schedule {
         List<Kind> kinds = new ArrayList<>(DISTURBANCES);
         if (round > 0) {
             kinds.addAll(CHEAP);
+        }
+        if (round % ROUNDS_A_KILL == 0) {
+            kinds.add(Kind.KILL);
         }
         Collections.shuffle(kinds, random);
         if (round % ROUNDS_A_KILL_ALL == 1) {

@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
 final class ScheduledNemesis implements Nemesis, AutoCloseable {
 
     private static final long TICK_MILLIS = 50;
-    private static final long RETRY_MILLIS = 2_000;
+    private static final long RETRY_MILLIS = 3_000;
     private static final long WATCH_MILLIS = 1_000;
-    private static final int WATCHES_A_SURVEY = 5;
+    private static final int WATCHES_A_SURVEY = 10;
     /** The applications get this long to use the cluster between two procedures. */
     private static final long REST_MILLIS = 3_000;
 

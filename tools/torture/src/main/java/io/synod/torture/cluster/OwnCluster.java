@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,11 @@ public final class OwnCluster implements AutoCloseable {
      */
     public static OwnCluster prepare(String name, int acceptors, int proposers, int learners, List<String> properties,
             Progress progress) throws IOException {
-        return prepare(name, offset -> plan(name, acceptors, proposers, learners, offset), Layout.Services::new,
-                false, properties, progress);
+        String unique = name + "-" + LocalCluster.randomHex(4);
+        return prepare(name,
+                offset -> new ClusterPlan(unique, acceptors, proposers, learners, 0, offset, ClusterPlan.NO_TRIMMER,
+                        false),
+                Layout.Services::new, (launch, _) -> launch, properties, progress);
     }
 
     /**
@@ -86,29 +90,35 @@ public final class OwnCluster implements AutoCloseable {
      */
     public static OwnCluster prepare(Shape shape, boolean grouped, List<String> properties, Progress progress)
             throws IOException {
-        String name = "torture";
-        String unique = name + "-" + LocalCluster.randomHex(4);
-        return prepare(name, offset -> shape.plan(unique, offset),
-                shape == Shape.EMBEDDED ? Layout.Applications::new : Layout.Services::new, grouped, properties,
-                progress);
+        String unique = "torture-" + LocalCluster.randomHex(4);
+        return prepare("torture", offset -> shape.plan(unique, offset),
+                shape == Shape.EMBEDDED ? Layout.Applications::new : Layout.Services::new,
+                (launch, plan) -> grouped ? ProcessGroups.around(shortLived(launch), plan) : shortLived(launch),
+                properties, progress);
     }
 
-    private static ClusterPlan plan(String name, int acceptors, int proposers, int learners, int offset) {
-        return new ClusterPlan(name + "-" + LocalCluster.randomHex(4), acceptors, proposers, learners, 0, offset,
-                ClusterPlan.NO_TRIMMER, false);
+    /**
+     * A tortured process ends before the optimizing compiler would pay. The option comes first, so that
+     * {@code SYNOD_JAVA_OPTS} can override it.
+     */
+    private static Launch shortLived(Launch launch) {
+        return (service, token) -> {
+            List<String> command = new ArrayList<>(launch.command(service, token));
+            command.add(1, "-XX:TieredStopAtLevel=1");
+            return command;
+        };
     }
 
     private static OwnCluster prepare(String name, IntFunction<ClusterPlan> planAt,
-            Function<DataDirectory, Layout> layoutIn, boolean grouped, List<String> properties, Progress progress)
-            throws IOException {
+            Function<DataDirectory, Layout> layoutIn, BiFunction<Launch, ClusterPlan, Launch> adapt,
+            List<String> properties, Progress progress) throws IOException {
         PortBlock ports = PortBlock.reserve(planAt);
         DataDirectory data = DataDirectory.of(Files.createTempDirectory("synod-" + name + "-"));
         Layout layout = layoutIn.apply(data);
-        Launch launch = layout.launch(ports.plan(), progress);
+        Launch launch = adapt.apply(layout.launch(ports.plan(), progress), ports.plan());
         data.write(ports.plan());
         data.configure(properties);
-        return new OwnCluster(data, layout, ports, grouped ? ProcessGroups.around(launch, ports.plan()) : launch,
-                progress);
+        return new OwnCluster(data, layout, ports, launch, progress);
     }
 
     /** Starts all processes, and waits until the cluster takes values. */

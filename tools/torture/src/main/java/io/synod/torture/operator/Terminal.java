@@ -28,7 +28,7 @@ final class Terminal {
 
     /** A step may have to outlast a hung process and several restarts, on a busy machine. */
     private static final Duration STEP_MAX = Duration.ofMinutes(5);
-    private static final long LOOK_MILLIS = 500;
+    private static final long LOOK_MILLIS = 1_000;
 
     /**
      * The end of a command.
