@@ -109,14 +109,11 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
         return view.at("/node/levels/highest").asInt(0);
     }
 
-    /**
-     * Returns the protocol level that the learner's log has reached. The learner may have stored less than the change
-     * that raised its membership's level. It may also read at the level of a former log, which its members never spoke.
-     */
+    /** Returns the protocol level that the learner's log has reached. */
     public int logLevel() {
         int spoken = view.at("/cluster/level").asInt(Levels.OLDEST);
         int read = learner().path("level").asInt(spoken);
-        return membership() == 0 ? read : Math.min(read, spoken);
+        return Levels.ofNewLog(read, spoken, membership());
     }
 
     /**
