@@ -250,6 +250,27 @@ class LinkTests {
     }
 
     @Test
+    void anOvertakenFragmentWakesTheSenderNoSoonerThanInHalfAMillisecond() {
+        stepNanos = MILLIS / 20;
+        for (int i = 0; i < 5; i++) {
+            offer(2 * CHUNK);
+            run(50);
+        }
+        there.loses = Set.of(there.datagrams + 1)::contains;
+        offer(4 * CHUNK);
+        run(1);
+
+        while (sender.repeatedBytes == 0) {
+            assertThat(sender.link.transmitNanos()).isGreaterThanOrEqualTo(nowNanos - stepNanos + MILLIS / 2);
+            there.arrive(nowNanos);
+            back.arrive(nowNanos);
+            there.send(nowNanos);
+            back.send(nowNanos);
+            nowNanos += stepNanos;
+        }
+    }
+
+    @Test
     void onePauseHardlyLengthensTheTimeoutButALongerPathDoes() {
         offer(10);
         run(100);

@@ -30,6 +30,17 @@ class ReproposalsTests {
         assertThat(proposedAfter(genuine)).containsOnly(Bytes.ofUtf8("genuine"));
     }
 
+    @Test
+    void S4_whatAPageCallsTrimmedStaysKnownBeyondItsRange() {
+        rig.campaign();
+        PhaseOne leadership = new PhaseOne(rig.settings, rules, rig.ballot(), ProposerRig.LOG, 1, 1, 0);
+        reproposals.begin(leadership, 1, 1, 0);
+
+        reproposals.onPage(1, rig.page(1, PromisePage.NOTHING_ABOVE, 5, 5), 0);
+
+        assertThat(leadership.trimFloor()).isEqualTo(5);
+    }
+
     private List<Bytes> proposedAfter(PromisePage page) {
         Effects effects = new Effects();
         reproposals.onPage(1, page, 0);
