@@ -35,7 +35,9 @@ import io.synod.role.Output;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,8 @@ public final class Client implements Role {
     private ClientLearner learner;
     private boolean learnerStarted;
     private LogId startedIn = LogId.UNKNOWN;
+    /** The logs for which appends were taken since the learner last ran. */
+    private final Set<LogId> expectedLogs = new LinkedHashSet<>();
     private long learnerRestartNanos = Long.MAX_VALUE;
     private boolean away;
     private boolean follows;
@@ -189,6 +193,19 @@ public final class Client implements Role {
      */
     public Admission submit(int lane, ValueKey key, Bytes value, long nowNanos) {
         return admitted(lanes.get(lane).submit(List.of(value), key, nowNanos), nowNanos);
+    }
+
+    /**
+     * Says that the next append may reach only the given log, because its positions are valid there (rule T11). Returns
+     * false if the client is in another log; the append must then not be submitted. A client that has yet to find its
+     * log returns true, and refuses its waiting appends if it finds another one.
+     */
+    public boolean expectLog(LogId log) {
+        if (learnerStarted) {
+            return startedIn.equals(log);
+        }
+        expectedLogs.add(log);
+        return true;
     }
 
     private Admission admitted(Admission admission, long nowNanos) {
@@ -408,9 +425,11 @@ public final class Client implements Role {
             case LearnerStarted started -> {
                 learnerStarted = true;
                 locator.useLog(started.logId());
-                if (startedIn.isKnown() && !startedIn.equals(started.logId())) {
+                expectedLogs.remove(started.logId());
+                if (!expectedLogs.isEmpty() || startedIn.isKnown() && !startedIn.equals(started.logId())) {
                     lanes.forEach(lane -> lane.onOtherLog(effects));
                 }
+                expectedLogs.clear();
                 startedIn = started.logId();
                 effects.output(started);
             }

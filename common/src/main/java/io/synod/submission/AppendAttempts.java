@@ -1,5 +1,6 @@
 package io.synod.submission;
 
+import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
@@ -36,6 +37,7 @@ final class AppendAttempts {
      */
     record Attempt(Object caller, EncodedAppend encoded, long endNanos, @Nullable AppendOutcome conflict) {}
 
+    private final ClientLane client;
     private final OutstandingCalls calls;
     private final LearnerQuestions questions;
     private final SubmissionRules rules;
@@ -44,8 +46,9 @@ final class AppendAttempts {
     private long explainingBytes;
 
     /** @param nowNanos gives the time of the input that the machine is handling */
-    AppendAttempts(OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules, LongSupplier nowNanos,
-            Consumer<SubmissionEffect> effects) {
+    AppendAttempts(ClientLane client, OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules,
+            LongSupplier nowNanos, Consumer<SubmissionEffect> effects) {
+        this.client = client;
         this.calls = calls;
         this.questions = questions;
         this.rules = rules;
@@ -54,6 +57,10 @@ final class AppendAttempts {
     }
 
     void submit(Attempt attempt) {
+        if (rules.staysInLog(attempt.encoded.log()) && !client.expectLog(attempt.encoded.log())) {
+            end(attempt, new AppendOutcome.Submitted(new ValueOutcome.Refused(RefusalReason.NOT_SENT)));
+            return;
+        }
         calls.pass(attempt, List.of(attempt.encoded.bytes()), List.of(attempt.encoded.key()), nowNanos.getAsLong());
     }
 

@@ -20,6 +20,9 @@ public interface ClientLane {
     /** As {@link Client#submit(int, ValueKey, Bytes, long)}. */
     Admission submit(ValueKey key, Bytes value, long nowNanos);
 
+    /** As {@link Client#expectLog}. */
+    boolean expectLog(LogId log);
+
     /** As {@link Client#logId}. */
     LogId logId();
 
@@ -34,6 +37,11 @@ public interface ClientLane {
             @Override
             public Admission submit(ValueKey key, Bytes value, long nowNanos) {
                 return client.submit(lane, key, value, nowNanos);
+            }
+
+            @Override
+            public boolean expectLog(LogId log) {
+                return client.expectLog(log);
             }
 
             @Override

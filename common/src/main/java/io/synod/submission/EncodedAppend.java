@@ -33,6 +33,11 @@ public record EncodedAppend(AtomicAppend append, LogId log, ValueKey key, Bytes 
         return new EncodedAppend(append, log, ValueKey.of(key != null ? key : NO_KEY, bytes), bytes);
     }
 
+    /** Returns the append for a log in which its positions are valid too. */
+    public EncodedAppend in(LogId valid) {
+        return new EncodedAppend(append, valid, key, bytes);
+    }
+
     /** Returns the append with other conditions. The key stays, since its digests do not cover them (rule T4). */
     EncodedAppend withConditions(List<AtomicAppend.Condition> conditions, LogId ofLog) {
         AtomicAppend renewed = append.withConditions(conditions);

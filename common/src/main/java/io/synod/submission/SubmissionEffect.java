@@ -20,8 +20,13 @@ public sealed interface SubmissionEffect {
     /** An append has its final outcome. */
     record AppendEnded(Object caller, AppendOutcome outcome) implements SubmissionEffect {}
 
-    /** A call of {@link SubmissionMachine#clear} has succeeded, so the caller may submit. */
-    record Cleared(Object caller) implements SubmissionEffect {}
+    /**
+     * A call of {@link SubmissionMachine#clear} has succeeded, so the caller may submit.
+     *
+     * @param log the log in which the append's positions are valid, for {@link EncodedAppend#in}; unknown if the caller
+     *     has named no log
+     */
+    record Cleared(Object caller, LogId log) implements SubmissionEffect {}
 
     /**
      * A call of {@link SubmissionMachine#check} has ended, or a call of {@link SubmissionMachine#clear} has failed.

@@ -61,7 +61,7 @@ public final class SubmissionMachine {
         this.clearance = new Clearance(rules);
         this.calls = new OutstandingCalls(client, rules, this::onValuesEnded);
         this.questions = new LearnerQuestions(learners, random, rules, effects::addLast);
-        this.appends = new AppendAttempts(calls, questions, rules, () -> inputNanos, effects::addLast);
+        this.appends = new AppendAttempts(client, calls, questions, rules, () -> inputNanos, effects::addLast);
     }
 
     /** Removes and returns the oldest effect that the host has not taken yet; null if there is none. */
@@ -129,11 +129,11 @@ public final class SubmissionMachine {
 
     private void clearPositions(Object caller, @Nullable EncodedAppend append) {
         if (append == null || clearance.trustsPositions(append.log(), presentLog.get(), inputNanos)) {
-            effects.addLast(new SubmissionEffect.Cleared(caller));
+            effects.addLast(new SubmissionEffect.Cleared(caller, append == null ? LogId.UNKNOWN : append.log()));
         } else {
             questions.check(append.log(), append.append(),
-                    answer -> effects.addLast(answer instanceof LearnerAnswer.Found
-                            ? new SubmissionEffect.Cleared(caller)
+                    answer -> effects.addLast(answer instanceof LearnerAnswer.Found found
+                            ? new SubmissionEffect.Cleared(caller, found.findings().log())
                             : new SubmissionEffect.Answered(caller, answer)));
         }
     }

@@ -61,6 +61,14 @@ class SubmissionRules {
         return hasKey;
     }
 
+    /**
+     * Returns whether an append may reach only the log in which its positions are known to be valid. The client can
+     * change to another log between a learner's answer and the submission that rests on the answer (rule T11).
+     */
+    boolean staysInLog(LogId ofPositions) {
+        return ofPositions.isKnown();
+    }
+
     /** Returns whether a learner that reports this protocol level supports streams (rule T12). */
     boolean hasStreams(int level) {
         return level >= Levels.LINKS;

@@ -216,7 +216,7 @@ public final class Submissions implements OutputSink {
             Consumer<AppendOutcome> impossible) throws InterruptedException {
         EncodedAppend encoded = EncodedAppend.of(append, key, log);
         try {
-            clear(encoded);
+            encoded = encoded.in(clear(encoded));
         } catch (ImpossibleException e) {
             impossible.accept(e.outcome());
             return;
@@ -231,18 +231,21 @@ public final class Submissions implements OutputSink {
      * @throws ImpossibleException if the cluster does not support streams, or no learner answers
      */
     public void requireStreams() throws ImpossibleException, InterruptedException {
-        clear(null);
+        var unused = clear(null);
     }
 
-    private void clear(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
-        if (clearance.covers(append == null ? LogId.UNKNOWN : append.log(), presentLog.get(), System.nanoTime())) {
-            return;
+    /** Returns the log in which the append's positions are valid. */
+    private LogId clear(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
+        LogId named = append == null ? LogId.UNKNOWN : append.log();
+        if (clearance.covers(named, presentLog.get(), System.nanoTime())) {
+            return named;
         }
         SubmissionEffect end = await((call, nowNanos) -> machine.clear(call, append, nowNanos));
         // A node that has ended refuses whatever the caller submits next, and that refusal names the true reason.
         if (end instanceof SubmissionEffect.Answered failed && !hasEnded()) {
             var unused = findingsOrThrow(failed.answer());
         }
+        return end instanceof SubmissionEffect.Cleared cleared ? cleared.log() : named;
     }
 
     /**

@@ -132,4 +132,14 @@ class KeyedValueTests {
 
         assertThat(cluster.outputs).contains(new ClientOutput.Refused(0, 1, 1, RefusalReason.NOT_SENT));
     }
+
+    @Test
+    void t11AClientThatHasGoneOnToANewLogTakesNoAppendForTheFormerOne() {
+        assertThat(cluster.client.expectLog(ScriptedCluster.LOG)).isTrue();
+
+        cluster.beginOtherLog();
+        cluster.pass(3_000);
+
+        assertThat(cluster.client.expectLog(ScriptedCluster.LOG)).isFalse();
+    }
 }

@@ -148,8 +148,8 @@ class SubmissionMachineTests {
         long serial = taken();
         machine.clear("a", append(key), nowNanos);
         List<SubmissionEffect> told = effectsAfterAnswers();
-        if (told.equals(List.of(new Cleared("a")))) {
-            machine.append("a", append(key), nowNanos);
+        if (told.getFirst() instanceof Cleared cleared) {
+            machine.append("a", append(key).in(cleared.log()), nowNanos);
             told = effects();
         }
         for (ValueOutcome outcome : outcomes) {

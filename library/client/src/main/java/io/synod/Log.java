@@ -18,6 +18,7 @@ import io.synod.submission.AppendOutcome;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -149,7 +150,7 @@ public final class Log<T> {
     /**
      * Returns the id of the log that an append's positions belong to, or {@link LogId#UNKNOWN} if the append has no
      * positions. A recovery begins a new log, so an append may mix positions of the old and the new log. In that case
-     * this method asks a learner to check each position separately, and returns {@code UNKNOWN}.
+     * this method asks a learner to check each position separately, and returns the learner's log.
      */
     private LogId logOf(Append<? extends T> append) throws StreamCalls.ImpossibleException, InterruptedException {
         List<Position> positions = Stream.concat(append.conditions.stream().map(Append.Condition::since),
@@ -157,11 +158,13 @@ public final class Log<T> {
         if (positions.stream().allMatch(one -> one.log().equals(positions.getFirst().log()))) {
             return positions.isEmpty() ? LogId.UNKNOWN : positions.getFirst().logId();
         }
+        List<LogId> valid = new ArrayList<>();
         for (Position one : positions) {
-            var unused = appender.check(one.logId(), AtomicAppend.of(false, List.of(),
-                    List.of(new AtomicAppend.Move("-", Place.NOWHERE, placeOf(one))), List.of()));
+            valid.add(appender.check(one.logId(), AtomicAppend.of(false, List.of(),
+                    List.of(new AtomicAppend.Move("-", Place.NOWHERE, placeOf(one))), List.of())).log());
         }
-        return LogId.UNKNOWN;
+        // If the log has changed during the checks, all positions are checked again as those of the earlier log.
+        return valid.getFirst();
     }
 
     private void complete(CompletableFuture<Position> position, AppendOutcome outcome) {

@@ -73,12 +73,27 @@ public final class SubmissionMutants {
         });
     }
 
+    /** An append whose positions a learner has checked goes to whichever log the client is in by then. */
+    public static Roles letsAnAppendReachAnotherLog() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean staysInLog(LogId ofPositions) {
+                return false;
+            }
+        });
+    }
+
     /** Positions are used in the present log, whichever log they belong to. */
     public static Roles trustsPositionsOfAnotherLog() {
         return with(new SubmissionRules() {
             @Override
             boolean trustsPositions(LogId named, LogId present, long sinceDecidedNanos) {
                 return true;
+            }
+
+            @Override
+            boolean staysInLog(LogId ofPositions) {
+                return false;
             }
         });
     }

@@ -29,7 +29,7 @@ public final class Calls {
     private record Appending(Consumer<AppendOutcome> outcome) {}
 
     /** The caller of a clearance or a check. */
-    private record Asking(Runnable cleared, Consumer<LearnerAnswer.Conclusive> answered) {}
+    private record Asking(Consumer<LogId> cleared, Consumer<LearnerAnswer.Conclusive> answered) {}
 
     private final ClientHost host;
     private final WatchedLane lane;
@@ -54,24 +54,25 @@ public final class Calls {
     /** As {@link Submissions#submit(AtomicAppend, Bytes, LogId, Consumer)}. */
     public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome) {
         EncodedAppend encoded = EncodedAppend.of(append, key, log);
-        clear(encoded, () -> queue(nowNanos -> machine.append(new Appending(outcome), encoded, nowNanos)),
+        clear(encoded, valid -> queue(nowNanos -> machine.append(new Appending(outcome), encoded.in(valid), nowNanos)),
                 outcome::accept);
     }
 
     /** As {@link Submissions#requireStreams}. */
     public void requireStreams(Runnable confirmed, Consumer<AppendOutcome.Impossible> impossible) {
-        clear(null, confirmed, impossible);
+        clear(null, _ -> confirmed.run(), impossible);
     }
 
     /** As {@link Submissions#check}. */
     public void check(LogId log, AtomicAppend append, Consumer<LearnerAnswer.Conclusive> answer) {
-        queue(nowNanos -> machine.check(new Asking(() -> {}, answer), log, append, nowNanos));
+        queue(nowNanos -> machine.check(new Asking(_ -> {}, answer), log, append, nowNanos));
     }
 
-    private void clear(@Nullable EncodedAppend append, Runnable cleared, Consumer<AppendOutcome.Impossible> failed) {
-        if (machine.clearance().covers(append == null ? LogId.UNKNOWN : append.log(), host.presentLog(),
-                host.nowNanos())) {
-            cleared.run();
+    private void clear(@Nullable EncodedAppend append, Consumer<LogId> cleared,
+            Consumer<AppendOutcome.Impossible> failed) {
+        LogId named = append == null ? LogId.UNKNOWN : append.log();
+        if (machine.clearance().covers(named, host.presentLog(), host.nowNanos())) {
+            cleared.accept(named);
         } else {
             Asking caller = new Asking(cleared, answer -> failed.accept(((LearnerAnswer.Denied) answer).outcome()));
             queue(nowNanos -> machine.clear(caller, append, nowNanos));
@@ -106,7 +107,7 @@ public final class Calls {
                 case SubmissionEffect.ValuesEnded ended ->
                         ((Submissions.Outcomes) ended.caller()).accept(ended.first(), ended.count(), ended.outcome());
                 case SubmissionEffect.AppendEnded ended -> ((Appending) ended.caller()).outcome.accept(ended.outcome());
-                case SubmissionEffect.Cleared cleared -> ((Asking) cleared.caller()).cleared.run();
+                case SubmissionEffect.Cleared cleared -> ((Asking) cleared.caller()).cleared.accept(cleared.log());
                 case SubmissionEffect.Answered ended -> ((Asking) ended.caller()).answered.accept(ended.answer());
                 case SubmissionEffect.Ask question -> learners.ask(host.host(), question,
                         answer -> queue(nowNanos -> machine.onAnswer(question.number(), answer, nowNanos)));

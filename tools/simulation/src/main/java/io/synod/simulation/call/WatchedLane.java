@@ -64,6 +64,11 @@ final class WatchedLane implements ClientLane {
     }
 
     @Override
+    public boolean expectLog(LogId log) {
+        return lane.expectLog(log);
+    }
+
+    @Override
     public LogId logId() {
         return lane.logId();
     }
