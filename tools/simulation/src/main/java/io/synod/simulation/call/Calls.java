@@ -5,12 +5,14 @@ import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.simulation.check.RunFailure;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.EncodedAppend;
 import io.synod.submission.LearnerAnswer;
 import io.synod.submission.SubmissionEffect;
 import io.synod.submission.SubmissionMachine;
 import io.synod.submission.Submissions;
+import io.synod.submission.ValueOutcome;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
@@ -36,6 +38,9 @@ public final class Calls {
     private final SubmissionMachine machine;
     private final LearnerDesk learners;
     private final ArrayDeque<LongConsumer> arrivals = new ArrayDeque<>();
+    /** How many values without keys were submitted, and how many of them up to the last decided one. */
+    private long withoutKey;
+    private long decidedThrough;
 
     Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerDesk learners) {
         this.host = host;
@@ -48,7 +53,27 @@ public final class Calls {
     public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes) {
         List<ValueKey> valueKeys = keys == null ? null
                 : IntStream.range(0, keys.size()).mapToObj(i -> ValueKey.of(keys.get(i), values.get(i))).toList();
-        queue(nowNanos -> machine.submit(outcomes, values, valueKeys, nowNanos));
+        Submissions.Outcomes caller = keys == null ? inOrder(values.size(), outcomes) : outcomes;
+        queue(nowNanos -> machine.submit(caller, values, valueKeys, nowNanos));
+    }
+
+    /**
+     * Checks that values without keys are told as decided in the order of the calls. {@link WatchedLane} checks that
+     * this is also their order in the session.
+     */
+    private Submissions.Outcomes inOrder(int values, Submissions.Outcomes outcomes) {
+        long before = withoutKey;
+        withoutKey += values;
+        return (first, count, outcome) -> {
+            if (outcome instanceof ValueOutcome.Decided) {
+                if (before + first < decidedThrough) {
+                    throw RunFailure.safety("S8", "%s tells %s of a value after that of a later one", host.host(),
+                            outcome);
+                }
+                decidedThrough = before + first + count;
+            }
+            outcomes.accept(first, count, outcome);
+        };
     }
 
     /** As {@link Submissions#submit(AtomicAppend, Bytes, LogId, Consumer)}. */
