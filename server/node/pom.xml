@@ -18,6 +18,8 @@
     <!-- Applications run this module, on Java 21 or later. -->
     <maven.compiler.release>21</maven.compiler.release>
     <synod.lint.unnamed>OFF</synod.lint.unnamed>
+    <!-- How many bits the tests flip in each kind of file. -->
+    <synod.flips>2</synod.flips>
   </properties>
 
   <dependencies>
@@ -73,6 +75,7 @@
           <systemPropertyVariables>
             <!-- The file does not have Logback's usual name, or the tests of the services would find it among the fixtures. -->
             <logback.configurationFile>warnings-only.xml</logback.configurationFile>
+            <synod.flips>${synod.flips}</synod.flips>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -86,4 +89,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <properties>
+        <synod.flips>50</synod.flips>
+      </properties>
+    </profile>
+  </profiles>
 </project>

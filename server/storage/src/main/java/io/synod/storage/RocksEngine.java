@@ -173,12 +173,15 @@ public final class RocksEngine implements AutoCloseable {
 
     private static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes,
             byte[]... families) throws IOException {
+        EngineFiles.requireOpenable(directory);
         try {
             RocksEngine engine = new RocksEngine(directory, identity, purpose, sizes, List.of(families));
             engine.requireIdentity();
             return engine;
         } catch (RocksDBException e) {
-            throw failed("cannot be opened", e);
+            Path sorted = e.getStatus() == null || e.getStatus().getCode() == Status.Code.IOError ? null
+                    : EngineFiles.unreadableSortedFile(directory);
+            throw failed(sorted == null ? "cannot be opened" : "cannot be opened, and cannot read " + sorted, e);
         }
     }
 
@@ -195,6 +198,7 @@ public final class RocksEngine implements AutoCloseable {
         StoreIdentity former = StoreIdentity.read(file);
         StoreIdentity identity = new StoreIdentity(former.cluster(), former.role(), id, storageId, former.tag());
         loadLibrary(directory.resolveSibling("native"));
+        EngineFiles.requireOpenable(directory);
         try (Options usual = new Options();
                 RocksEngine engine = open(directory, former, Sizes.USUAL,
                         RocksDB.listColumnFamilies(usual, directory.toString()).stream()

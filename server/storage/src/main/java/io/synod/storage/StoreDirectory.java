@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -135,7 +136,14 @@ public final class StoreDirectory implements AutoCloseable {
         if (!Files.exists(store)) {
             make(path, store, fresh, maker);
         }
-        return StoreIdentity.read(store.resolve(IDENTITY));
+        try {
+            return StoreIdentity.read(store.resolve(IDENTITY));
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new StoreUnusableException("the store in " + path + " cannot be used: " + e.getMessage()
+                    + "; unless a later version wrote that file, the store is damaged" + wayBack(fresh), e);
+        }
     }
 
     /** Raises the store's format before this version writes, so that an earlier version refuses the store. */
@@ -162,18 +170,19 @@ public final class StoreDirectory implements AutoCloseable {
     private void requireSound(StoreIdentity fresh) throws IOException {
         if (!whose(identity).equals(whose(fresh))) {
             throw new StoreUnusableException(property(fresh) + " is '" + path + "', which holds the store of "
-                    + whose(identity) + "; this is " + whose(fresh) + ": set another directory");
+                    + whose(identity) + "; this is " + whose(fresh) + ": set another directory. If the store has "
+                    + "always been this node's, " + file(IDENTITY) + " is damaged" + wayBack(fresh));
         }
         if (!Files.isDirectory(engine())) {
             throw damaged(engine() + " is missing", null);
         }
         if (Files.exists(damage())) {
-            throw damaged(Files.readString(damage()).strip(), null);
+            throw damaged(StoreFiles.read(damage()).strip(), null);
         }
         if (Files.exists(failed())) {
             throw new StoreUnusableException("the store in " + path + " must not be used any more: "
-                    + Files.readString(failed()).strip()
-                    + " (its files may look complete although their data never reached the disk)" + wayBack());
+                    + StoreFiles.read(failed()).strip()
+                    + " (its files may look complete although their data never reached the disk)" + wayBack(identity));
         }
     }
 
@@ -187,11 +196,15 @@ public final class StoreDirectory implements AutoCloseable {
                     + "; raise the limit of open files, and start again", cause);
         }
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
-                + what + wayBack(), cause);
+                + what + wayBack(identity), cause);
     }
 
-    /** Returns the advice for an operator whose store is refused. */
-    private String wayBack() {
+    /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */
+    public String wayBack() {
+        return wayBack(identity);
+    }
+
+    private static String wayBack(StoreIdentity identity) {
         return switch (identity.role()) {
             case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"
                     + " ./synod rejoin acceptor " + identity.id();
@@ -244,17 +257,21 @@ public final class StoreDirectory implements AutoCloseable {
         long before = 0;
         if (Files.exists(file)) {
             try {
-                before = Long.parseLong(Files.readString(file).strip());
+                before = Long.parseLong(StoreFiles.read(file).strip());
             } catch (NumberFormatException e) {
                 throw damaged(file + " cannot be read", e);
             }
         }
-        long synced = SyncedMark.read(file(SyncedMark.FILE), identity.tag());
-        long now = Math.max(before, Math.max(marks.highest(), synced == 0 ? 0 : synced + 1));
+        long now = Math.max(before, shownByMarks(marks));
         if (now > before) {
             StoreFiles.write(file, List.of(Long.toString(now)));
         }
         return now;
+    }
+
+    private long shownByMarks(CommitMarks marks) throws IOException {
+        long synced = SyncedMark.read(file(SyncedMark.FILE), identity.tag());
+        return Math.max(marks.highest(), synced == 0 ? 0 : synced + 1);
     }
 
     /**
@@ -271,7 +288,9 @@ public final class StoreDirectory implements AutoCloseable {
             String lost = (recovered + 2 == reached
                     ? "commit " + (recovered + 1) + " was"
                     : "commits " + (recovered + 1) + " to " + (reached - 1) + " were")
-                    + " durable and cannot be read; the damage is in " + marks.damageAfter(recovered);
+                    + " durable and cannot be read; the damage is in " + marks.damageAfter(recovered)
+                    // A mark has a check, but the number in this file has none.
+                    + (recovered + 1 < shownByMarks(marks) ? "" : ", or in " + file("reached"));
             StoreFiles.write(damage(), List.of(lost));
             throw damaged(lost, null);
         }

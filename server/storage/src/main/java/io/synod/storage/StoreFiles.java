@@ -26,6 +26,14 @@ public final class StoreFiles {
         move(whole, file);
     }
 
+    /**
+     * Reads a text. Bytes that are no UTF-8 become replacement characters, so that the caller finds the damage as it
+     * finds any other, and can name the file.
+     */
+    public static String read(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
     /** Renames a file or directory. The new name is durable on return. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);

@@ -4,7 +4,6 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -75,7 +74,12 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
      * @throws IOException if the file cannot be read, or an entry is missing or wrong
      */
     public static StoreIdentity read(Path file) throws IOException {
-        return parse(Files.readString(file));
+        String text = StoreFiles.read(file);
+        try {
+            return parse(text);
+        } catch (IOException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
     }
 
     /** Parses a text as {@link #read} parses a file. */
@@ -101,7 +105,7 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
 
     /** Returns whether a file that {@link #read} takes is of an earlier format. */
     static boolean isOfEarlierFormat(Path file) throws IOException {
-        return Files.readAllLines(file).contains("format=" + FIRST_FORMAT);
+        return StoreFiles.read(file).lines().anyMatch(("format=" + FIRST_FORMAT)::equals);
     }
 
     private static RoleType role(Properties properties) throws IOException {

@@ -12,6 +12,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.storage.EngineFiles;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,6 +120,9 @@ public final class StreamIndex implements AutoCloseable {
         if (isDamaged) {
             StoreFiles.deleteTree(place);
             isDamaged = false;
+        }
+        if (Files.exists(place.resolve("CURRENT"))) {
+            EngineFiles.requireOpenable(place);
         }
         IndexTable opened = new IndexTable(place);
         table = opened;

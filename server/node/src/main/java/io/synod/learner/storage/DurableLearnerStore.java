@@ -266,7 +266,7 @@ public final class DurableLearnerStore implements LearnerStore {
 
     /** Logs the damage that a reader found, and wakes the store's thread to note and report it. */
     private void found(StoreDamage damage) {
-        log.error("The store in {}: {}", path, damage.text());
+        log.error("The store in {}: {}{}", path, damage.text(), Objects.requireNonNull(directory).wayBack());
         LockSupport.unpark(thread);
     }
 

@@ -63,7 +63,7 @@ final class StoreNotes {
     }
 
     private static List<String> lines(Path file, int count) throws IOException {
-        List<String> lines = Files.readAllLines(file);
+        List<String> lines = StoreFiles.read(file).lines().toList();
         if (lines.size() != count) {
             throw new IOException(file + " has " + lines.size() + " lines, not " + count);
         }

@@ -367,35 +367,6 @@ class DurableAcceptorStoreTests {
                 Long.parseLong(said.group(2)) + CommitTag.BYTES);
     }
 
-    /** F04: in any of the files that a clean stop leaves, a bit is noticed or does not matter. */
-    @Test
-    void aFlippedBitAnywhereElseIsRefusedOrChangesNothing() throws IOException {
-        AcceptorRecovery whole;
-        try (StoreBench bench = StoreBench.open(directory())) {
-            for (int instance = 1; instance <= 30; instance++) {
-                bench.commit(StoreBench.accepted(instance, 300));
-            }
-        }
-        try (StoreBench bench = StoreBench.open(directory())) {
-            whole = bench.recovered;
-        }
-        int refused = 0;
-        for (Path file : StoreBench.engineFiles(directory(), "")) {
-            long length = Files.size(file);
-            for (int part = 0; length > 0 && part < 6; part++) {
-                long offset = part * length / 6;
-                Path flipped = StoreBench.copy(directory(), temporary.resolve(file.getFileName() + "-" + part));
-                StoreBench.flipBit(flipped.resolve(directory().relativize(file).toString()), offset);
-                try (StoreBench bench = StoreBench.open(flipped)) {
-                    assertThat(bench.recovered).as("%s at %s", file, offset).isEqualTo(whole);
-                } catch (StoreUnusableException e) {
-                    refused++;
-                }
-            }
-        }
-        assertThat(refused).isGreaterThan(5);
-    }
-
     @Test
     void aSecondHolderIsRefusedAndToldWhereAndWhoHasIt() {
         try (StoreBench _ = StoreBench.open(directory())) {

@@ -7,6 +7,8 @@ import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogSearch;
+import io.synod.node.BitFlips;
+import io.synod.node.FileKind;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.Labels;
@@ -45,11 +47,12 @@ class DamagedIndexTests {
     Path directory;
 
     private Path whole() {
-        return directory.resolve("whole");
+        return directory.resolve("whole").resolve(StreamIndex.DIRECTORY);
     }
 
     @BeforeEach
-    void indexALog() {
+    void indexALog() throws IOException {
+        Files.createDirectory(directory.resolve("whole"));
         RocksDB.loadLibrary();
         log.nameLog(new LogId(7));
         for (long instance = 1; instance <= INSTANCES; instance++) {
@@ -134,6 +137,20 @@ class DamagedIndexTests {
                 }
             }
         }
+    }
+
+    /** F30 */
+    @Test
+    void aFlipInAnyKindOfFileHidesNoValue() throws IOException {
+        BitFlips flips = new BitFlips(directory.resolve("whole"), flip -> {
+            try (StreamIndex index = new StreamIndex(log, flip.directory().resolve(StreamIndex.DIRECTORY))) {
+                log.selectBy(index::select);
+                awaitComplete(index);
+                assertThat(forwards()).isEqualTo(OF_FILTER);
+            }
+        });
+        flips.inEach(FileKind.OF_AN_INDEX);
+        flips.inLastHeaders(files("MANIFEST.*").getLast(), 1);
     }
 
     private List<Long> forwards() {

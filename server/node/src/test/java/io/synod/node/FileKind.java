@@ -1,0 +1,63 @@
+package io.synod.node;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The kinds of files that a node keeps in a data directory. {@link FileKindsTests} fails if a node writes a file of no
+ * kind, and each test of flipped bits fails if its directory lacks a kind of its group.
+ */
+public enum FileKind {
+
+    HOLDER("lock"),
+    NATIVE_CODE("store(\\.forming)?/native/librocksdb.*"),
+    STORE_IDENTITY("store/identity\\.properties"),
+    SYNCED("store/synced"),
+    REACHED("store/reached"),
+    WAL("store/engine/\\d+\\.log"),
+    SST("store/engine/\\d+\\.sst"),
+    MANIFEST("store/engine/MANIFEST-\\d+"),
+    CURRENT("store/engine/CURRENT"),
+    OPTIONS("store/engine/OPTIONS-\\d+"),
+    ENGINE_IDENTITY("store/engine/IDENTITY"),
+    /** RocksDB's lock and its messages for people. RocksDB reads neither. */
+    ENGINE_NOTES("store/engine/(LOCK|LOG(\\.old\\.\\d+)?)"),
+    /** The notes by which a store refuses every start. */
+    REFUSAL("store/(failed|damaged)"),
+    /** The notes of a learner that goes on. */
+    DOUBT("store/(unreadable|doubted)"),
+    CHECKPOINT("(damaged-)?checkpoints/.*\\.checkpoint"),
+    INDEX_SST("stream-index/\\d+\\.sst"),
+    INDEX_MANIFEST("stream-index/MANIFEST-\\d+"),
+    INDEX_CURRENT("stream-index/CURRENT"),
+    INDEX_OPTIONS("stream-index/OPTIONS-\\d+"),
+    INDEX_IDENTITY("stream-index/IDENTITY"),
+    /** The index writes nothing to its log of writes. */
+    INDEX_NOTES("stream-index/(LOCK|LOG(\\.old\\.\\d+)?|\\d+\\.log)"),
+    NEW_LOG("new-log\\.properties"),
+    BACKUP_NOTE("backup\\.properties");
+
+    /** The files of every store that has been started twice. Only the first store of a process unpacks native code. */
+    public static final Set<FileKind> OF_A_STORE = Set.of(HOLDER, STORE_IDENTITY, SYNCED, REACHED, WAL, SST, MANIFEST,
+            CURRENT, OPTIONS, ENGINE_IDENTITY, ENGINE_NOTES);
+    public static final Set<FileKind> OF_AN_INDEX = Set.copyOf(EnumSet.range(INDEX_SST, INDEX_NOTES));
+
+    /** These folders of a data directory have the layout of a data directory again. */
+    private static final Pattern COPY = Pattern.compile("^(former-\\d+|backup/[^/]+|set-aside-[^/]+/learner)/");
+
+    private final Pattern path;
+
+    FileKind(String path) {
+        this.path = Pattern.compile(path);
+    }
+
+    /** Returns the kind of a file below a data directory, and fails the test if the file has none. */
+    public static FileKind of(Path directory, Path file) {
+        String name = COPY.matcher(directory.relativize(file).toString()).replaceFirst("");
+        return Arrays.stream(values()).filter(kind -> kind.path.matcher(name).matches()).findFirst()
+                .orElseThrow(() -> new AssertionError(file + " is of no known kind: add a kind, and flip its bits"));
+    }
+}
