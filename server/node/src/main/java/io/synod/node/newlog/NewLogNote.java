@@ -1,6 +1,7 @@
 package io.synod.node.newlog;
 
 import io.synod.node.part.NodeDescription;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.StoreFiles;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The file {@code new-log.properties} in a node's data directory, which keeps a {@link NewLog} so that nobody has to
@@ -24,6 +27,8 @@ import java.util.Set;
 public final class NewLogNote {
 
     private static final String FILE = "new-log.properties";
+    /** The first line is a comment with the checksum of the other lines. Version 0.3.0 neither writes nor reads it. */
+    private static final String CHECKSUM = "# checksum ";
     private static final String SUPERSEDES_CONTINUES = "supersedes.continues";
     private static final String SUPERSEDES_MEMBERS = "supersedes.members";
     private static final String SEPARATOR = ";";
@@ -92,19 +97,29 @@ public final class NewLogNote {
         Path file = file(running);
         Properties former = read(file);
         Files.createDirectories(file.getParent());
-        StoreFiles.write(file, List.of(
+        List<String> lines = List.of(
                 "# Written for synod recover or synod restore. It wins over the configured values that it supersedes.",
                 "continues=" + log.continuation(), "members=" + NewLog.text(log.members()), "phase1=" + log.phase1(),
                 "phase2=" + log.phase2(), "level=" + Objects.toString(log.level(), ""),
                 supersedes(former, SUPERSEDES_CONTINUES, continuation(running)),
                 supersedes(former, SUPERSEDES_MEMBERS, members(running)),
-                isUnused ? UNUSED + "=true" : "# The node has started with this note."));
+                isUnused ? UNUSED + "=true" : "# The node has started with this note.");
+        StoreFiles.write(file, Stream.concat(Stream.of(checksum(lines)), lines.stream()).toList());
+    }
+
+    private static String checksum(List<String> lines) {
+        return CHECKSUM + HexFormat.of().toHexDigits(Bytes.ofUtf8(String.join("\n", lines)).checksum());
     }
 
     private static Properties read(Path file) throws IOException {
         Properties note = new Properties();
         if (Files.exists(file)) {
-            note.load(new StringReader(Files.readString(file)));
+            String text = StoreFiles.read(file);
+            List<String> lines = text.lines().toList();
+            if (text.startsWith(CHECKSUM) && !lines.getFirst().equals(checksum(lines.subList(1, lines.size())))) {
+                throw new IOException("it differs from its checksum");
+            }
+            note.load(new StringReader(text));
         }
         return note;
     }

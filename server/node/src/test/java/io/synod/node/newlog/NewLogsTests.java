@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -145,6 +146,35 @@ class NewLogsTests {
 
         Files.writeString(NewLogNote.file(configured()), "continues=what\n");
         assertThatThrownBy(() -> NewLogNote.overrides(configured())).isInstanceOf(StoreUnusableException.class);
+    }
+
+    /** F30: a note with another instance would make a learner cut its log there. */
+    @Test
+    void aFlipInAnyBitOfTheNoteIsRefusedByNameOrChangesNothing() throws IOException {
+        NodeDescription node = configured();
+        NewLogNote.write(node, log(FIRST));
+        Map<String, String> whole = NewLogNote.overrides(node);
+        Path file = NewLogNote.file(node);
+        byte[] bytes = Files.readAllBytes(file);
+        for (int bit = 0; bit < 8 * bytes.length; bit++) {
+            byte[] flipped = bytes.clone();
+            flipped[bit / 8] = (byte) (flipped[bit / 8] ^ (1 << (bit % 8)));
+            Files.write(file, flipped, StandardOpenOption.WRITE);
+            try {
+                assertThat(NewLogNote.overrides(node)).as("bit %s", bit).isEqualTo(whole);
+            } catch (StoreUnusableException e) {
+                assertThat(e).hasMessageContainingAll(file.toString(), "into the configuration");
+            }
+        }
+    }
+
+    @Test
+    void aNoteThatAnEarlierVersionWroteWithoutAChecksumIsTaken() throws IOException {
+        NewLogNote.write(configured(), log(FIRST));
+        Path file = NewLogNote.file(configured());
+        Files.write(file, Files.readAllLines(file).stream().filter(line -> !line.contains("checksum")).toList());
+
+        assertThat(NewLogNote.overrides(configured())).containsEntry(CONTINUES, FIRST.toString());
     }
 
     @Test
