@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a backup in {@code backup.properties}. The first line of that file is {@code format=2}, and its
- * last line is a checksum of the other lines. A note has neither line, and lists no files, if an earlier build wrote it
- * or if it describes a store that a learner has set aside.
+ * last line is a checksum of the other lines. A note has neither line, and lists no files, if an earlier build wrote
+ * it. The note of a store that a learner has set aside lists no files either.
  *
  * @param cluster the cluster's name
  * @param learner the id of the learner

@@ -2,7 +2,7 @@ package io.synod.learner.storage;
 
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.CheckpointRefusedException.Reason;
-import io.synod.protocol.Bytes;
+import io.synod.logging.Logger;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
@@ -11,43 +11,29 @@ import io.synod.retention.CheckpointCatalog.Entry;
 import io.synod.retention.ObjectTails;
 import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.StoreFiles;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.EOFException;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the checkpoints that a {@link CheckpointCatalog} accepts. Each checkpoint is one file, which appears whole or
- * not at all. The file's name has the instance and the checkpoint's name (in hexadecimal digits, since a name may be
- * any text).
+ * not at all ({@link CheckpointFiles}).
  *
- * <p>A file holds, with sizes in bytes: format 4, instance 8, log 8, time 8, the state's length 4 and bytes
- * ({@link LearnerSnapshot}), a CRC-32C of all preceding bytes 8; then the application's bytes, their number 8, and a
- * CRC-32C of all preceding bytes 8.
+ * <p>A checkpoint that a reader finds damaged is moved out of the directory and is no longer listed. So the learner
+ * takes it from another learner, and no learner or retention waits for it.
  *
  * <p>Thread-safe.
  */
@@ -56,18 +42,13 @@ public final class CheckpointStore {
     /** The name of the checkpoints' directory in a learner's data directory. */
     public static final String DIRECTORY = "checkpoints";
 
-    private static final int FORMAT = 1;
-    private static final int HEADER_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
-    private static final int CRC_BYTES = Long.BYTES;
-    private static final int TRAILER_BYTES = 2 * Long.BYTES;
-    private static final String SUFFIX = ".checkpoint";
-    private static final int INSTANCE_DIGITS = 20;
+    /** The name of the directory, beside the checkpoints' directory, that takes damaged checkpoints. */
+    private static final String DAMAGED = "damaged-checkpoints";
+
+    private static final Logger logger = Logger.of(CheckpointStore.class);
     private static final int BUFFER_BYTES = 1 << 16;
     /** The store checks for room before each stretch of this many bytes. */
     private static final int ROOM_BYTES = 1 << 20;
-
-    /** The part of a file that precedes the application's bytes, and what the first of those bytes say. */
-    private record Head(Entry<Checkpoint> entry, LearnerSnapshot state) {}
 
     private final Path directory;
     private final Supplier<LogId> logId;
@@ -99,8 +80,8 @@ public final class CheckpointStore {
             Files.createDirectories(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.toList()) {
-                    if (file.toString().endsWith(SUFFIX)) {
-                        found.add(head(file).entry());
+                    if (file.toString().endsWith(CheckpointFiles.SUFFIX)) {
+                        found.add(CheckpointFiles.head(file).entry());
                     } else {
                         Files.delete(file);
                     }
@@ -113,63 +94,8 @@ public final class CheckpointStore {
         catalog = new CheckpointCatalog<>(kept, continuation, found);
     }
 
-    /** Reads the part of a file that precedes the application's bytes, and verifies its checksum. */
-    private static Head head(Path file) throws IOException {
-        CRC32C crc = new CRC32C();
-        try (DataInputStream in = open(file, crc)) {
-            int format = in.readInt();
-            long instance = in.readLong();
-            LogId logId = new LogId(in.readLong());
-            long time = in.readLong();
-            int length = in.readInt();
-            long bytes = Files.size(file) - HEADER_BYTES - length - CRC_BYTES - TRAILER_BYTES;
-            if (format != FORMAT || length < 0 || bytes < 0) {
-                throw new IOException(file + " is damaged, or of another version");
-            }
-            Bytes state = Bytes.wrap(in.readNBytes(length));
-            requireSame(file, crc.getValue(), in.readLong());
-            byte[] start = in.readNBytes((int) Math.min(bytes, ObjectLayout.START_BYTES));
-            return new Head(entry(new Checkpoint(nameOf(file), instance, logId, time, bytes), start),
-                    new LearnerSnapshot(instance, logId, state));
-        } catch (EOFException e) {
-            throw new IOException(file + " is cut short", e);
-        }
-    }
-
-    private static Entry<Checkpoint> entry(Checkpoint checkpoint, byte[] start) {
-        return new Entry<>(checkpoint.name(), checkpoint.instance(), checkpoint.logId(),
-                ObjectLayout.deletedBefore(checkpoint.name(), checkpoint.instance(), start), checkpoint);
-    }
-
-    private static DataInputStream open(Path file, CRC32C crc) throws IOException {
-        return new DataInputStream(new CheckedInputStream(
-                new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES), crc));
-    }
-
-    private static void requireSame(Path file, long number, long stored) throws IOException {
-        if (number != stored) {
-            throw new IOException(file + " is damaged");
-        }
-    }
-
     private Path file(String name, long instance) {
-        String digits = HexFormat.of().formatHex(name.getBytes(StandardCharsets.UTF_8));
-        return directory.resolve(String.format("%0" + INSTANCE_DIGITS + "d%s%s%s", instance,
-                digits.isEmpty() ? "" : "-", digits, SUFFIX));
-    }
-
-    /** Returns the checkpoint name in a file's name. A file from before checkpoints had names has only the instance. */
-    private static String nameOf(Path file) throws IOException {
-        String text = file.getFileName().toString();
-        int end = text.length() - SUFFIX.length();
-        if (end <= INSTANCE_DIGITS) {
-            return "";
-        }
-        try {
-            return new String(HexFormat.of().parseHex(text, INSTANCE_DIGITS + 1, end), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + " does not have the name of a checkpoint file", e);
-        }
+        return directory.resolve(CheckpointFiles.fileName(name, instance));
     }
 
     /**
@@ -188,7 +114,7 @@ public final class CheckpointStore {
             byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
             in.unread(start);
             Checkpoint stored = write(file, name, state, in);
-            place(file, entry(stored, start));
+            place(file, CheckpointFiles.entry(stored, start));
             return stored;
         } finally {
             Files.deleteIfExists(file);
@@ -249,24 +175,8 @@ public final class CheckpointStore {
         Entry<Checkpoint> replaced = catalog.replacedBy(name, state.instance());
         long time = Math.max(wallMillis.getAsLong(), replaced == null ? 0 : replaced.contents().timeMillis() + 1);
         requireRoom(state.length());
-        try (FileOutputStream target = new FileOutputStream(file.toFile())) {
-            CheckedOutputStream checked =
-                    new CheckedOutputStream(new BufferedOutputStream(target, BUFFER_BYTES), new CRC32C());
-            DataOutputStream out = new DataOutputStream(checked);
-            out.writeInt(FORMAT);
-            out.writeLong(state.instance());
-            out.writeLong(state.logId().value());
-            out.writeLong(time);
-            out.writeInt(state.length());
-            out.write(state.state().toByteArray());
-            out.writeLong(checked.getChecksum().getValue());
-            long bytes = copy(application, out);
-            out.writeLong(bytes);
-            out.writeLong(checked.getChecksum().getValue());
-            out.flush();
-            target.getChannel().force(true);
-            return new Checkpoint(name, state.instance(), state.logId(), time, bytes);
-        }
+        long bytes = CheckpointFiles.write(file, state, time, out -> copy(application, out));
+        return new Checkpoint(name, state.instance(), state.logId(), time, bytes);
     }
 
     private long copy(InputStream from, OutputStream to) throws IOException {
@@ -331,18 +241,14 @@ public final class CheckpointStore {
     }
 
     /**
-     * Creates hard links in a directory to the checkpoints that belong in a backup. These are the newest checkpoint of
-     * each name, and the earlier checkpoints from which objects begin if the backup is restored only in part.
+     * Creates hard links in a directory to the checkpoints that {@linkplain CheckpointCatalog#forBackup belong in a
+     * backup}.
      *
      * @param first the first instance of the log in the backup
      */
     public synchronized void linkForBackup(Path target, long first) throws IOException {
-        Set<Checkpoint> linked = new HashSet<>(newestOfEach());
-        ofLog().filter(checkpoint -> checkpoint.name().startsWith(ObjectLayout.SKIPS)
-                || checkpoint.name().startsWith(ObjectLayout.SNAPSHOTS) && checkpoint.instance() + 1 >= first)
-                .forEach(linked::add);
-        for (Checkpoint checkpoint : linked) {
-            Path file = file(checkpoint.name(), checkpoint.instance());
+        for (Entry<Checkpoint> linked : catalog.forBackup(logId.get(), first)) {
+            Path file = file(linked.name(), linked.instance());
             Files.createLink(target.resolve(file.getFileName()), file);
         }
     }
@@ -366,47 +272,11 @@ public final class CheckpointStore {
      * @throws IOException if the checkpoint cannot be read, or is damaged
      */
     public void writeTo(Checkpoint checkpoint, OutputStream target) throws IOException {
-        writeTo(file(checkpoint.name(), checkpoint.instance()), checkpoint, target);
-    }
-
-    /** Returns the files of all checkpoints in a directory; none if the directory is missing. */
-    static List<Path> filesIn(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
-        }
-    }
-
-    /**
-     * Reads the whole file of a checkpoint.
-     *
-     * @throws IOException if the file cannot be read, or is damaged
-     */
-    static void requireReadable(Path file) throws IOException {
-        writeTo(file, head(file).entry().contents(), OutputStream.nullOutputStream());
-    }
-
-    private static void writeTo(Path file, Checkpoint checkpoint, OutputStream target) throws IOException {
-        CRC32C crc = new CRC32C();
-        try (DataInputStream in = open(file, crc)) {
-            in.skipNBytes(HEADER_BYTES - Integer.BYTES);
-            in.skipNBytes(in.readInt() + (long) CRC_BYTES);
-            byte[] buffer = new byte[BUFFER_BYTES];
-            long left = checkpoint.bytes();
-            int held = 0;
-            while (left > 0) {
-                target.write(buffer, 0, held);
-                held = in.readNBytes(buffer, 0, (int) Math.min(buffer.length, left));
-                if (held == 0) {
-                    throw new IOException(file + " is cut short");
-                }
-                left -= held;
-            }
-            requireSame(file, checkpoint.bytes(), in.readLong());
-            requireSame(file, crc.getValue(), in.readLong());
-            target.write(buffer, 0, held);
+        try {
+            CheckpointFiles.writeTo(file(checkpoint.name(), checkpoint.instance()), checkpoint, target);
+        } catch (CheckpointFiles.DamagedException e) {
+            setAsideIfDamaged(checkpoint);
+            throw e;
         }
     }
 
@@ -417,6 +287,26 @@ public final class CheckpointStore {
      * @throws IOException if the checkpoint cannot be read, or is damaged
      */
     public LearnerSnapshot state(Checkpoint checkpoint) throws IOException {
-        return head(file(checkpoint.name(), checkpoint.instance())).state();
+        try {
+            return CheckpointFiles.head(file(checkpoint.name(), checkpoint.instance())).state();
+        } catch (CheckpointFiles.DamagedException e) {
+            setAsideIfDamaged(checkpoint);
+            throw e;
+        }
+    }
+
+    /** The file is read once more under the lock, because a sound replacement does not fit the former description. */
+    private synchronized void setAsideIfDamaged(Checkpoint checkpoint) throws IOException {
+        Path file = file(checkpoint.name(), checkpoint.instance());
+        try {
+            CheckpointFiles.requireReadable(file);
+        } catch (CheckpointFiles.DamagedException e) {
+            Path aside = Files.createDirectories(directory.resolveSibling(DAMAGED)).resolve(file.getFileName());
+            StoreFiles.move(file, aside);
+            catalog = catalog.without(checkpoint.name(), checkpoint.instance());
+            logger.error("The checkpoint '{}' is no longer used: {}. It stays as {} until you delete it. An object's"
+                    + " checkpoint is taken from another learner, and any other checkpoint must be stored again",
+                    checkpoint.name(), e.getMessage(), aside);
+        }
     }
 }

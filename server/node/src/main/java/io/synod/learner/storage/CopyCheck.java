@@ -35,8 +35,8 @@ public final class CopyCheck {
      * @throws IOException if something is missing or damaged
      */
     public static Held read(Path directory) throws IOException {
-        for (Path checkpoint : CheckpointStore.filesIn(directory.resolve(CheckpointStore.DIRECTORY))) {
-            CheckpointStore.requireReadable(checkpoint);
+        for (Path checkpoint : CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY))) {
+            CheckpointFiles.requireReadable(checkpoint);
         }
         try (RocksLogTable table = open(directory)) {
             LogTable.Loaded loaded = table.load();

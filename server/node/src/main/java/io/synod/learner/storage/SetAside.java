@@ -5,8 +5,13 @@ import io.synod.runtime.StoreUnusableException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Properties;
 
 /**
@@ -57,7 +62,7 @@ final class SetAside {
     /** Links the checkpoints into the copy, because the learner deletes the checkpoints of a former log first. */
     private static void linkCheckpoints(Path from, Path to) throws IOException {
         Path checkpoints = Files.createDirectory(to.resolve(CheckpointStore.DIRECTORY));
-        for (Path file : CheckpointStore.filesIn(from.resolve(CheckpointStore.DIRECTORY))) {
+        for (Path file : CheckpointFiles.in(from.resolve(CheckpointStore.DIRECTORY))) {
             Path target = checkpoints.resolve(file.getFileName());
             try {
                 Files.createLink(target, file);
@@ -75,16 +80,26 @@ final class SetAside {
                 : whole(loaded, earlier);
     }
 
+    /** Without the checksum, a damaged digit could make a restore take over fewer instances. */
     private static void writeNote(Path learner, StoreDirectory directory, Continuation whole) throws IOException {
         Properties note = new Properties();
         note.setProperty("cluster", directory.identity().cluster());
         note.setProperty("learner", Integer.toString(directory.identity().id()));
         note.setProperty("log", whole.log().toString());
         note.setProperty("instance", Long.toString(whole.instance()));
-        try (var out = Files.newBufferedWriter(learner.resolve("backup.properties"))) {
-            note.store(out, "Set aside by the learner; synod restore reads it.");
-            // The line is written directly, because operators copy it and Properties would escape its colons.
-            out.write("continues=" + whole + "\n");
+        StringWriter out = new StringWriter().append("format=2\n");
+        note.store(out, "Set aside by the learner; synod restore reads it.");
+        // The line is written directly, because operators copy it and Properties would escape its colons.
+        String lines = out + "continues=" + whole + "\n";
+        Files.writeString(learner.resolve("backup.properties"), lines + "checksum=" + sha256(lines) + "\n");
+    }
+
+    private static String sha256(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

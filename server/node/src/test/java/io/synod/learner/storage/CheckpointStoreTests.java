@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Condition;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,10 +32,14 @@ class CheckpointStoreTests {
     private static final LogId LOG = new LogId(0xABC);
     private static final byte[] DELETION = ObjectLayout.checkpointOf(new byte[0]);
 
-    @TempDir
     private Path directory;
-
     private LogId log = LOG;
+
+    /** The store sets damaged checkpoints aside beside its directory. */
+    @BeforeEach
+    void makeDirectory(@TempDir Path learner) throws IOException {
+        directory = Files.createDirectory(learner.resolve(CheckpointStore.DIRECTORY));
+    }
 
     private CheckpointStore open() {
         return new CheckpointStore(directory, 2, () -> log, () -> Long.MAX_VALUE, () -> 1_000, null);
@@ -316,15 +321,17 @@ class CheckpointStoreTests {
     void theLearnersStateInADamagedCheckpointIsNeitherServedNorStartedOn() throws IOException {
         CheckpointStore store = open();
         Checkpoint stored = put(store, 10, 1_000);
-        byte[] whole = Files.readAllBytes(file());
+        Path file = file();
+        byte[] whole = Files.readAllBytes(file);
         for (int at : new int[] {0, 5, 15, 25, 33, 100, 500, 538}) {
             byte[] flipped = whole.clone();
             flipped[at] ^= 8;
-            Files.write(file(), flipped);
-            assertThatThrownBy(() -> store.state(stored)).as("byte %s", at).isInstanceOf(IOException.class)
-                    .hasMessageContaining(file() + " is damaged");
+            Files.write(file, flipped);
             assertThatThrownBy(this::open).as("byte %s", at).isInstanceOf(StoreUnusableException.class)
-                    .hasMessageContaining(file() + " is damaged");
+                    .hasMessageContaining(file + " is damaged");
+            assertThatThrownBy(() -> store.state(stored)).as("byte %s", at).isInstanceOf(IOException.class)
+                    .hasMessageContaining(file + " is damaged");
+            assertThat(store.all()).isEmpty();
         }
     }
 

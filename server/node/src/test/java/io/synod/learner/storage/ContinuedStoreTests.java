@@ -11,8 +11,12 @@ import io.synod.retention.Retention;
 import io.synod.runtime.StoreUnusableException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,7 +69,7 @@ class ContinuedStoreTests {
     }
 
     @Test
-    void whatIsCutIsSetAsideOnceAsABackupWithItsCheckpoints() throws IOException {
+    void whatIsCutIsSetAsideOnceAsABackupWithItsCheckpoints() throws IOException, NoSuchAlgorithmException {
         List<Delivered> delivered;
         try (StoreRig rig = StoreRig.open(directory)) {
             delivered = rig.append(30, 100);
@@ -85,6 +89,10 @@ class ContinuedStoreTests {
         Path learner = directory.resolve(setAside().getFirst()).resolve("learner");
         assertThat(learner.resolve("backup.properties")).content().contains("cluster=test\n", "learner=0\n",
                 "continues=000000000000f00d:30,0000000000000005:3\n");
+        String note = Files.readString(learner.resolve("backup.properties"));
+        String lines = note.substring(0, note.lastIndexOf("checksum="));
+        byte[] sum = MessageDigest.getInstance("SHA-256").digest(lines.getBytes(StandardCharsets.UTF_8));
+        assertThat(note).startsWith("format=2\n").endsWith("\nchecksum=" + HexFormat.of().formatHex(sum) + "\n");
         assertThat(checkpoints(learner).all()).extracting(Checkpoint::instance).containsExactly(30L);
         try (StoreRig rig = StoreRig.open(learner)) {
             assertThat(rig.recovered.since())

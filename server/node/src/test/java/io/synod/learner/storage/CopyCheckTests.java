@@ -60,7 +60,7 @@ class CopyCheckTests {
 
     @Test
     void aFlippedBitInAnApplicationsCheckpointIsFound() throws IOException {
-        Path file = CheckpointStore.filesIn(copy().resolve(CheckpointStore.DIRECTORY)).getFirst();
+        Path file = CheckpointFiles.in(copy().resolve(CheckpointStore.DIRECTORY)).getFirst();
         StoreRig.flipBit(file, Files.size(file) - 100);
         assertThatThrownBy(() -> CopyCheck.read(copy())).hasMessage(file + " is damaged");
     }
