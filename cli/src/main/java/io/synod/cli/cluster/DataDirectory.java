@@ -1,6 +1,7 @@
 package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
 import io.synod.cluster.ClusterFile;
@@ -14,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -199,6 +199,7 @@ public record DataDirectory(Path path) {
     public void configure(List<String> lines) {
         try {
             Files.write(planFile(), lines, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
+            new Disk().sync(planFile());
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write " + planFile() + ": " + e, e);
         }
@@ -224,11 +225,13 @@ public record DataDirectory(Path path) {
         }
     }
 
-    /** Writes a file whole or not at all. */
+    /** Writes a file whole or not at all. It is durable on return, since no store can be started without the plan. */
     static void replace(Path file, List<String> lines) throws IOException {
         Path whole = file.resolveSibling(file.getFileName() + ".new");
         Files.write(whole, lines, StandardCharsets.UTF_8);
-        Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Disk disk = new Disk();
+        disk.sync(whole);
+        disk.move(whole, file);
     }
 
     /** Returns the processes that were started here and not stopped since, alive or not. */
