@@ -24,7 +24,7 @@ class FaultTableTests {
     private static final Pattern ROW = Pattern.compile("\\| (F\\d\\d) \\|.*\\| ([^|]*) \\|");
     private static final Pattern TEST = Pattern.compile("`(\\w+)\\.(\\w+)`");
     private static final Pattern SCENARIO = Pattern.compile("scenario `([\\w-]+)`");
-    private static final int FAULTS = 28;
+    private static final int FAULTS = 30;
 
     @Test
     void everyFaultHasATestThatExists() throws IOException {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -56,26 +57,51 @@ public final class SmallVolume implements AutoCloseable {
      * @param bytes how large
      */
     public static SmallVolume mount(Path directory, long bytes) {
-        SmallVolume volume = new SmallVolume(directory,
-                directory.resolveSibling(directory.getFileName() + ".image"));
-        volume.make(bytes);
-        return volume;
+        Path image = directory.resolveSibling(directory.getFileName() + ".image");
+        format(image, bytes);
+        return mount(directory, image);
     }
 
-    private void make(long bytes) {
+    /** Makes an empty file system of so many bytes in a file. The file takes only the room that is used. */
+    public static void format(Path image, long bytes) {
         try {
-            Files.createDirectories(directory);
-            resize(bytes);
-            run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
-            run("mount", "-o", "loop", image.toString(), directory.toString());
+            Files.createDirectories(Objects.requireNonNull(image.toAbsolutePath().getParent()));
+            resize(image, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        mounted.set(true);
-        hook = OnSignal.undo(this::unmount);
+        run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
     }
 
-    private void resize(long bytes) throws IOException {
+    /**
+     * Mounts the file system in a file. A file system that was not unmounted replays its journal, as after a power cut.
+     *
+     * @param directory where; made if it is missing
+     */
+    public static SmallVolume mount(Path directory, Path image) {
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        run("mount", "-o", "loop", image.toString(), directory.toString());
+        SmallVolume volume = new SmallVolume(directory, image);
+        volume.mounted.set(true);
+        volume.hook = OnSignal.undo(volume::unmount);
+        return volume;
+    }
+
+    /** Copies the file of a volume as it is, without a sync, and leaves its holes out. */
+    public static void copy(Path image, Path to) {
+        run("cp", "--sparse=always", image.toString(), to.toString());
+    }
+
+    /** Writes out all that the system has cached for this volume. */
+    public void writeBack() {
+        run("sync", "-f", directory.toString());
+    }
+
+    private static void resize(Path image, long bytes) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);
         }
@@ -126,7 +152,7 @@ public final class SmallVolume implements AutoCloseable {
     public void breakDisk() {
         try {
             String device = output("losetup", "-n", "-O", "NAME", "-j", image.toString()).strip();
-            resize(BROKEN_BYTES);
+            resize(image, BROKEN_BYTES);
             run("losetup", "-c", device);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
