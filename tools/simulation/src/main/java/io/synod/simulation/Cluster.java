@@ -127,6 +127,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
                 addHost(type, id);
             }
         }
+        workload.addPrograms(roles, checks, faults, trace, random.fork("programs"));
         this.keys = settings.sealed() ? new KeyRotation(events, random.fork("keys"), hosts) : null;
         this.traffic = new TrafficCheck(clusterId, hosts.size(), checker, trace, keys);
         this.network = new VirtualNetwork(

@@ -16,13 +16,14 @@ import io.synod.runtime.Node;
 import io.synod.runtime.NodeSettings;
 import io.synod.runtime.OutputSink;
 import io.synod.runtime.Storage;
+import io.synod.simulation.application.ObjectMachines;
 import io.synod.simulation.call.CallMachines;
 import io.synod.simulation.learner.ServiceMachines;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Makes the roles of a simulated cluster. Tests of the checkers make broken ones. */
-public interface Roles extends CallMachines, ServiceMachines {
+public interface Roles extends CallMachines, ServiceMachines, ObjectMachines {
 
     /** The roles as they run in production. */
     Roles GENUINE = new Roles() {};

@@ -5,8 +5,10 @@ import io.synod.learner.Learner;
 import io.synod.model.History;
 import io.synod.model.Violation;
 import io.synod.model.Write;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.role.Output;
+import io.synod.simulation.application.Applications;
 import io.synod.simulation.call.AppendMaker;
 import io.synod.simulation.call.Application;
 import io.synod.simulation.call.ClientHost;
@@ -23,7 +25,9 @@ import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
+import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -79,6 +83,13 @@ final class Workload implements ClusterListener {
                 }
             }
         }
+    }
+
+    /** Puts programs with replicated objects and locks on the hosts of all clients. */
+    void addPrograms(Roles roles, Checks checks, FaultCounters faults, Trace trace, SeededRandom random) {
+        Applications.install(new Applications.Shared(options.applications(), options.load().deadlineNanos(), roles,
+                events, cluster.learnerStores().http(), cluster.checker(), checks, faults, trace), clients,
+                options.members().formingLevel() == Levels.OWN.highest(), random);
     }
 
     /** The users of the clients, by id. */

@@ -4,6 +4,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionLimits;
+import io.synod.simulation.option.ApplicationOptions;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.DiskOptions;
 import io.synod.simulation.option.FaultOptions;
@@ -61,7 +62,8 @@ final class CalmOptions {
                 it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
                 it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), it.keeping());
         return new Options(changes.seed(), changes.mix(), changes.faultyNanos(), cluster, changes.network(),
-                changes.disk(), changes.faults(), changes.learnerFaults(), changes.load(), changes.members());
+                changes.disk(), changes.faults(), changes.learnerFaults(), changes.load(), changes.members(),
+                ApplicationOptions.NONE);
     }
 
     /** Returns options of a cluster with one client, whose log is formed at a given protocol level. */
@@ -135,6 +137,7 @@ final class CalmOptions {
                 LearnerFaultOptions.NONE,
                 new WorkloadOptions(WorkloadOptions.Pattern.STEADY, 1_000_000 * MILLIS, 1, 100, 5_000 * MILLIS,
                         Long.MAX_VALUE, 0, 0, 0),
-                members);
+                members,
+                ApplicationOptions.NONE);
     }
 }

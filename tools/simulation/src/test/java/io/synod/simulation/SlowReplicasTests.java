@@ -6,6 +6,7 @@ import io.synod.client.ClientStats;
 import io.synod.proposer.Proposer;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeType;
+import io.synod.simulation.option.ApplicationOptions;
 import io.synod.simulation.option.NetworkOptions;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.option.WorkloadOptions;
@@ -46,7 +47,8 @@ class SlowReplicasTests {
             WorkloadOptions load = new WorkloadOptions(WorkloadOptions.Pattern.STEADY, calm.load().intervalNanosMean(),
                     1, VALUE_BYTES, deadlineNanos, Long.MAX_VALUE, 0, 0, 0);
             run = new DirectedRun(new Options(calm.seed(), calm.mix(), calm.faultyNanos(), calm.cluster(), network,
-                    calm.disk(), calm.faults(), calm.learnerFaults(), load, calm.members()), roles);
+                    calm.disk(), calm.faults(), calm.learnerFaults(), load, calm.members(),
+                    ApplicationOptions.NONE), roles);
             run.run(4 * SECOND);
             client = run.cluster.hosts().stream().filter(host -> host.type() == NodeType.CLIENT).findFirst()
                     .orElseThrow();

@@ -16,6 +16,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param learnerFaults what goes wrong with learners' stores
  * @param load what the users do
  * @param members how the members of the cluster change
+ * @param applications what applications with replicated objects do
  */
 public record Options(
         long seed,
@@ -27,7 +28,8 @@ public record Options(
         FaultOptions faults,
         LearnerFaultOptions learnerFaults,
         WorkloadOptions load,
-        MemberOptions members) {
+        MemberOptions members,
+        ApplicationOptions applications) {
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -56,13 +58,14 @@ public record Options(
                 FaultOptions.draw(random.fork("faults"), drawn, cluster),
                 LearnerFaultOptions.draw(random.fork("learner faults"), drawn, cluster),
                 WorkloadOptions.draw(random.fork("load"), mix == Mix.STREAMS ? mix : drawn, cluster),
-                mix == Mix.STREAMS ? members.reachingNewestLevel() : members);
+                mix == Mix.STREAMS ? members.reachingNewestLevel() : members,
+                ApplicationOptions.draw(random.fork("applications"), mix));
     }
 
     /** Returns the options as text for a reader. */
     public String describe() {
         return String.join("\n", cluster.toString(), network.toString(), disk.toString(), faults.toString(),
                 learnerFaults.toString(),
-                load.toString(), members.toString());
+                load.toString(), members.toString(), applications.toString());
     }
 }

@@ -1,0 +1,177 @@
+package io.synod.simulation.application;
+
+import io.synod.internal.Failure;
+import io.synod.internal.read.Disconnection;
+import io.synod.internal.read.Failover;
+import io.synod.internal.replicate.CopyMachine;
+import io.synod.internal.replicate.LoadStep;
+import io.synod.internal.replicate.SnapshotStore;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.learner.Refusal;
+import io.synod.simulation.learner.ServedLog;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Takes the {@link LoadStep}s of one copy, as the copy's own thread does in production. It reads the log in pages from
+ * the learner that {@link Failover} chooses.
+ */
+final class CopyReader {
+
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The codes with which a learner's WebSocket is closed. */
+    private static final int LOST = 1_006;
+    private static final int OTHER_LOG = 4_409;
+    private static final int GONE = 4_410;
+
+    private final SimulatedProcess process;
+    private final ObjectCheck check;
+    private final CopyMachine machine;
+    private final Runnable carryOutEffects;
+    private final CompletableFuture<Boolean> present;
+    private final int pageValuesMax;
+    private final long lagNanosMean;
+    private Failover<Integer> failover = new Failover<>(0);
+    private LogId log = LogId.UNKNOWN;
+    private Place next = new Place(1, 0);
+
+    /** @param present is completed once the machine knows where the log ends */
+    CopyReader(SimulatedProcess process, ObjectCheck check, CopyMachine machine, Runnable carryOutEffects,
+            CompletableFuture<Boolean> present) {
+        this.process = process;
+        this.check = check;
+        this.machine = machine;
+        this.carryOutEffects = carryOutEffects;
+        this.present = present;
+        this.pageValuesMax = process.random().pick(64, 1_000, 1_000);
+        this.lagNanosMean = TimeUnit.MILLISECONDS.toNanos(process.random().pick(10, 50, 200));
+    }
+
+    void start() {
+        decide(machine::start);
+    }
+
+    /** Gives the machine the result of a step, and takes the step that the machine returns. */
+    private void decide(Supplier<LoadStep> result) {
+        LoadStep step;
+        try {
+            step = result.get();
+        } catch (Failure e) {
+            step = machine.onFailed(e);
+        }
+        carryOutEffects.run();
+        switch (step) {
+            case LoadStep.Look look -> process.after(look.pauseNanos(), () -> look(look.ofAnyFormat()));
+            case LoadStep.Fetch fetch -> process.after(fetch.pauseNanos(), this::fetch);
+            case LoadStep.Open open -> open(open);
+            case LoadStep.Read _ -> process.after(process.random().exponential(lagNanosMean), this::read);
+            case LoadStep.End _ -> {}
+        }
+    }
+
+    private void look(boolean ofAnyFormat) {
+        new SnapshotTask<>(process, check.object(),
+                store -> Optional.ofNullable(ofAnyFormat ? store.askNewestOfAnyFormat() : store.askNewest()),
+                newest -> decide(() -> machine.onLooked(newest.orElse(null))), this::failed).run(_ -> {});
+    }
+
+    private void fetch() {
+        SnapshotCheck.Search search = check.snapshots().searching(process);
+        Set<Integer> unanswering = new HashSet<>();
+        new SnapshotTask<>(process, check.object(), SnapshotStore::newest, found -> {
+            SnapshotStore.Snapshot snapshot = found.snapshot();
+            search.found(snapshot == null ? 0 : snapshot.instance(), unanswering);
+            decide(() -> machine.onFound(found));
+        }, why -> {
+            if (why instanceof Failure.LogGone) {
+                search.found(0, unanswering);
+            }
+            failed(why);
+        }).run(unanswering::add);
+    }
+
+    private void failed(Exception why) {
+        decide(() -> why instanceof Failure failure ? machine.onFailed(failure)
+                : machine.onNotFound(String.valueOf(why.getMessage())));
+    }
+
+    private void open(LoadStep.Open step) {
+        process.note("reads log " + step.log() + " from instance " + step.instance() + " on");
+        failover = new Failover<>(process.random().nextInt(process.host().learners().size()));
+        log = step.log();
+        next = new Place(step.instance(), 0);
+        CompletableFuture<Boolean> waited = present.copy();
+        process.after(step.presentNanos(), () -> waited.complete(false));
+        process.when(waited, _ -> decide(machine::onOpened), this::failed);
+    }
+
+    private void read() {
+        List<Integer> learners = process.host().learners();
+        LogId named = log;
+        Place from = next;
+        process.shared().http().<ServedLog.Page>callHeld(process.host().host(), failover.choose(learners),
+                SILENCE_NANOS, (learner, reply) -> serve(learner.log(), named, from, reply), answer -> {
+                    switch (answer) {
+                        case Answer.Ok<ServedLog.Page> ok -> process.after(0, () -> decide(() -> give(ok.value())));
+                        case Answer.Failed<ServedLog.Page> refusal -> process.after(
+                                TimeUnit.MILLISECONDS.toNanos(failover.nextPauseMillis()),
+                                () -> decide(() -> ended(refusal, learners)));
+                    }
+                });
+    }
+
+    /** Runs at the learner, and stands for a subscription. It answers when there is news, or after a second. */
+    private void serve(ServedLog served, LogId named, Place from, Consumer<ServedLog.Page> reply) {
+        ServedLog.Page page = served.page(named, from, pageValuesMax);
+        if (!page.next().equals(from) || page.log().isKnown() && !page.log().equals(named)) {
+            reply.accept(page);
+            return;
+        }
+        process.shared().events().after(WAIT_NANOS, () -> reply.accept(page));
+        served.whenDelivered(from.instance(), () -> {
+            try {
+                reply.accept(served.page(named, from, pageValuesMax));
+            } catch (Refusal _) {
+                // The next call gets the refusal.
+                reply.accept(page);
+            }
+        });
+    }
+
+    private LoadStep give(ServedLog.Page page) {
+        failover.onValues();
+        failover.onFrame();
+        log = page.log().isKnown() ? page.log() : log;
+        for (ServedLog.Value value : page.values()) {
+            machine.onValue(log, value.instance(), value.index(), value.stamp(), 
+                    ByteBuffer.wrap(value.bytes().toByteArray()));
+            check.applied(process, log, value, machine.object());
+        }
+        next = page.next();
+        if (next.index() == 0) {
+            machine.onComplete(log, next.instance());
+        }
+        return machine.onRead(failover.isLacking());
+    }
+
+    private LoadStep ended(Answer.Failed<?> refusal, List<Integer> learners) {
+        int code = switch (refusal.reason()) {
+            case OTHER_LOG -> OTHER_LOG;
+            case GONE -> GONE;
+            default -> LOST;
+        };
+        failover.onEnded(new Disconnection(code, refusal.detail()), learners, next.toString(), process.nowNanos());
+        return machine.onRead(failover.isLacking());
+    }
+}

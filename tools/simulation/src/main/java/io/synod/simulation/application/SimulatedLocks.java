@@ -1,0 +1,198 @@
+package io.synod.simulation.application;
+
+import io.synod.internal.Failure;
+import io.synod.lock.Lease;
+import io.synod.lock.Locks;
+import io.synod.lock.internal.Acquisition;
+import io.synod.lock.internal.Acquisition.Step;
+import io.synod.lock.internal.LockTable;
+import io.synod.lock.internal.LocksInMemory;
+import io.synod.lock.internal.Silences;
+import io.synod.lock.internal.Tenure;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the steps of acquisitions and renews leases in a simulated process, as {@link Locks} does in production. */
+final class SimulatedLocks {
+
+    private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final SimulatedProcess process;
+    private final SimulatedCopy<LockTable> copy;
+    private final long id;
+    private final Silences silences = new Silences();
+
+    /** Holds the grants that requests wait for, by the requests' numbers. */
+    private final Map<Long, CompletableFuture<Long>> turns = new HashMap<>();
+
+    private long numbers;
+
+    /** The counterpart of {@link Lease}. */
+    final class Held {
+        private final String key;
+        private final long fence;
+        private final Tenure tenure;
+
+        private Held(String key, Step.Granted granted) {
+            this.key = key;
+            this.fence = granted.fence();
+            this.tenure = granted.tenure();
+        }
+
+        long fence() {
+            return fence;
+        }
+
+        /** Returns what the lease would answer now. A process that is paused could wake at any moment. */
+        boolean isHeld() {
+            return !process.hasEnded() && tenure.remainingNanos(process.nowNanos()) > 0;
+        }
+
+        boolean isOver() {
+            return process.hasEnded() || tenure.isOver();
+        }
+
+        /** Renews the lease whenever a renewal is due, until the lease is over. */
+        void keepRenewed() {
+            Tenure.Renewal due = tenure.renewIfDue(process.nowNanos());
+            if (due != null) {
+                send(due);
+            }
+            if (!tenure.isOver()) {
+                process.after(RENEWAL_NANOS, this::keepRenewed);
+            }
+        }
+
+        /** Renews the lease for another length. */
+        void renew(long millis) {
+            if (!tenure.isOver()) {
+                send(tenure.renew(millis, process.nowNanos()));
+            }
+        }
+
+        private void send(Tenure.Renewal renewal) {
+            copy.command(table -> table.renew(key, fence, renewal.leaseMillis()),
+                    wasHeld -> tenure.onRenewed(renewal, Results.valueOf(wasHeld, Boolean.class)), this::unanswered);
+        }
+
+        private void unanswered(Failure why) {
+            process.note("has not renewed " + key + ": " + why.getMessage());
+        }
+
+        void close() {
+            if (tenure.end()) {
+                release(key, fence);
+            }
+        }
+    }
+
+    SimulatedLocks(SimulatedProcess process, ObjectCheck check, Consumer<Failure> stopped) {
+        this.process = process;
+        this.id = process.random().nextLong();
+        LockTable table = process.shared().machines().lockTable(this::granted, new LocksInMemory.Clocks() {
+            @Override
+            public long nanoTime() {
+                return process.nowNanos();
+            }
+        });
+        this.copy = new SimulatedCopy<>(process, check, LockTable.class, table, _ -> {}, stopped);
+    }
+
+    private void granted(LockTable.Holder holder) {
+        CompletableFuture<Long> turn = holder.process() == id ? turns.get(holder.number()) : null;
+        if (turn != null) {
+            turn.complete(holder.fence());
+        }
+    }
+
+    /** The lease runs out by itself if the release fails. */
+    private void release(String key, long fence) {
+        copy.command(table -> table.release(key, fence), _ -> {}, _ -> {});
+    }
+
+    void close(Runnable closed) {
+        copy.close(closed);
+    }
+
+    /** @param ended takes the lease, or nothing if the lock did not become free in time or the call has failed */
+    void tryAcquire(String key, long waitNanos, long leaseMillis, Consumer<Optional<Held>> ended) {
+        Acquisition call = new Acquisition(key, leaseMillis, waitNanos, silences, () -> ++numbers, process.nowNanos());
+        new Acquiring(key, leaseMillis, call, ended).take(call.request(process.nowNanos()));
+    }
+
+    /** One call that acquires a lock. */
+    private final class Acquiring {
+        private final String key;
+        private final long leaseMillis;
+        private final Acquisition call;
+        private final Consumer<Optional<Held>> ended;
+
+        Acquiring(String key, long leaseMillis, Acquisition call, Consumer<Optional<Held>> ended) {
+            this.key = key;
+            this.leaseMillis = leaseMillis;
+            this.call = call;
+            this.ended = ended;
+        }
+
+        void take(Step step) {
+            CompletableFuture<Long> turn = turns.computeIfAbsent(call.number(), _ -> new CompletableFuture<>());
+            switch (step) {
+                case Step.Acquire(long number, boolean waits) ->
+                        askForFence(table -> table.acquire(key, id, number, leaseMillis, waits));
+                case Step.Look _ -> copy.local(table -> table.holder(key),
+                        holder -> look(Results.nullableValueOf(holder, LockTable.Holder.class)), this::failed);
+                case Step.Expire(long fence, long renewals) -> copy.command(table -> table.expire(key, fence, renewals),
+                        _ -> take(call.onExpired(process.nowNanos())), this::failed);
+                case Step.Await(long nanos) -> {
+                    CompletableFuture<Long> waited = turn.copy();
+                    process.after(nanos, () -> waited.complete(0L));
+                    process.when(waited, fence -> take(call.onAwaited(fence, process.nowNanos())), this::failed);
+                }
+                case Step.AskQueued(long number) -> copy.local(table -> table.isWaiting(key, id, number),
+                        isQueued -> take(call.onQueued(Results.valueOf(isQueued, Boolean.class))), this::failed);
+                case Step.Leave(long number) -> askForFence(table -> table.leave(key, id, number));
+                case Step.Renew(long fence, Tenure.Renewal renewal) -> copy.command(
+                        table -> table.renew(key, fence, renewal.leaseMillis()),
+                        held -> take(call.onRenewed(renewal, Results.valueOf(held, Boolean.class), process.nowNanos())),
+                        this::failed);
+                case Step.Granted granted -> ended.accept(Optional.of(new Held(key, granted)));
+                case Step.TimedOut _ -> ended.accept(Optional.empty());
+                case Step.Unconfirmed _ -> failed(new Failure("the lease ran out before it was confirmed"));
+            }
+        }
+
+        private void askForFence(Consumer<LockTable> command) {
+            copy.command(command, fence -> take(call.onFence(Results.valueOf(fence, Long.class), process.nowNanos())),
+                    this::failed);
+        }
+
+        private void look(LockTable.@Nullable Holder holder) {
+            if (holder == null) {
+                take(call.onHolder(null, process.nowNanos()));
+                return;
+            }
+            copy.local(table -> table.silentMillis(key, holder.fence(), holder.renewals()),
+                    silent -> take(call.onHolder(new Silences.Holding(holder.fence(), holder.renewals(),
+                            holder.leaseMillis(), Results.valueOf(silent, Long.class)), process.nowNanos())),
+                    this::failed);
+        }
+
+        /** Withdraws the request, which could otherwise still get the lock. */
+        private void failed(Failure why) {
+            process.note("has not got " + key + ": " + why.getMessage());
+            long number = call.number();
+            copy.command(table -> table.leave(key, id, number), result -> {
+                long fence = Results.valueOf(result, Long.class);
+                if (fence != 0) {
+                    release(key, fence);
+                }
+            }, _ -> {});
+            ended.accept(Optional.empty());
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.synod.simulation.application;
+
+import io.synod.internal.Failure;
+import io.synod.internal.read.ReadPointQuestions;
+import io.synod.learner.ReadPoint;
+import io.synod.protocol.Bytes;
+import io.synod.simulation.call.ClientHost;
+import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.learner.LearnerService;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.submission.ValueOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** One run of an application's program on a client's host. Nothing of it runs once it has ended. */
+final class SimulatedProcess {
+
+    /** A question for a read point is repeated as {@link ReadPointQuestions} repeats it. */
+    private static final long QUESTION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int QUESTIONS_MAX = 15;
+
+    private final String name;
+    private final ClientHost host;
+    private final SeededRandom random;
+    private final Applications.Shared shared;
+    private final Map<Long, List<CompletableFuture<ReadPoint>>> questions = new HashMap<>();
+    private boolean hasEnded;
+
+    /** @param name is that of no other process of the run */
+    SimulatedProcess(String name, ClientHost host, SeededRandom random, Applications.Shared shared) {
+        this.name = name;
+        this.host = host;
+        this.random = random;
+        this.shared = shared;
+    }
+
+    ClientHost host() {
+        return host;
+    }
+
+    SeededRandom random() {
+        return random;
+    }
+
+    Applications.Shared shared() {
+        return shared;
+    }
+
+    /** Returns the time as the host's own clock shows it. */
+    long nowNanos() {
+        return host.nowNanos();
+    }
+
+    void end() {
+        hasEnded = true;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Runs a task after a delay, or when the host wakes if it is paused then. */
+    void after(long nanos, Runnable task) {
+        host.after(nanos, () -> {
+            if (!hasEnded) {
+                task.run();
+            }
+        });
+    }
+
+    /** Hands the result of a future on. That happens outside the future, which would swallow the failure of a check. */
+    <T> void when(CompletableFuture<T> future, Consumer<T> done, Consumer<Failure> failed) {
+        var _ = future.whenComplete((result, thrown) -> after(0, () -> {
+            switch (thrown instanceof CompletionException ? thrown.getCause() : thrown) {
+                case null -> done.accept(result);
+                case Failure failure -> failed.accept(failure);
+                case Throwable bug -> throw RunFailure.crash(name, bug);
+            }
+        }));
+    }
+
+    void submit(byte[] value, Consumer<ValueOutcome> told) {
+        host.calls(0).submit(List.of(Bytes.wrap(value)), null, (_, _, outcome) -> after(0, () -> told.accept(outcome)));
+    }
+
+    /** Asks acceptors how far the log is. */
+    CompletableFuture<ReadPoint> askReadPoint() {
+        CompletableFuture<ReadPoint> point = new CompletableFuture<>();
+        after(0, () -> ask(point, QUESTIONS_MAX));
+        return point;
+    }
+
+    private void ask(CompletableFuture<ReadPoint> point, int left) {
+        if (left == 0) {
+            point.completeExceptionally(new Failure("too few acceptors have reported where the log ends"));
+        } else if (!point.isDone()) {
+            questions.computeIfAbsent(host.client().askReadPoint(nowNanos()), _ -> new ArrayList<>()).add(point);
+            after(QUESTION_NANOS, () -> ask(point, left - 1));
+        }
+    }
+
+    /** Takes a read point that the host's client hands out. */
+    void onReadPoint(ReadPoint point) {
+        List<CompletableFuture<ReadPoint>> served = questions.remove(point.question());
+        if (served != null) {
+            served.forEach(one -> one.complete(point));
+        }
+    }
+
+    /** Calls a learner over HTTP. */
+    <T> void call(int learner, long timeoutNanos, Function<LearnerService, T> request, Consumer<Answer<T>> then) {
+        shared.http().call(host.host(), learner, timeoutNanos, request, answer -> after(0, () -> then.accept(answer)));
+    }
+
+    /** Adds a line to the run's trace. */
+    void note(String text) {
+        shared.trace().record(name + " " + text);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

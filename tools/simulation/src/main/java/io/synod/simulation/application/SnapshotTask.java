@@ -1,0 +1,201 @@
+package io.synod.simulation.application;
+
+import io.synod.internal.Failure;
+import io.synod.internal.read.HttpLearner;
+import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.replicate.SnapshotStore;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.learner.Checkpoint;
+import io.synod.simulation.learner.LearnerService;
+import io.synod.simulation.learner.Refusal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+
+/**
+ * Runs a blocking method of {@link SnapshotStore} without a thread. Where the method would wait, it is abandoned. When
+ * the answer has come, the method runs again from its beginning, and is given the earlier answers from a record. That
+ * works because the method depends on nothing but those answers.
+ */
+final class SnapshotTask<T> implements SnapshotStore.Waiting {
+
+    /** As long as {@link HttpLearner} waits. */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** A call of the store. */
+    interface Code<T> {
+        T run(SnapshotStore store) throws IOException, InterruptedException;
+    }
+
+    /** Abandons the code, which lacks an answer. */
+    private static final class Pending extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Pending() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** The place of a wait in the code. The branch is 0, or the number of a task that runs beside others. */
+    private record Wait(int branch, int step) {}
+
+    private final SimulatedProcess process;
+    private final SnapshotStore store;
+    private final Code<T> code;
+    private final Consumer<T> done;
+    private final Consumer<Exception> failed;
+    private final Map<Wait, Object> answers = new HashMap<>();
+    private final Set<Wait> begun = new HashSet<>();
+    private IntConsumer unanswering = _ -> {};
+    private Wait next = new Wait(0, 0);
+
+    /** @param failed takes the {@link IOException} or the {@link Failure} that the code throws */
+    SnapshotTask(SimulatedProcess process, String object, Code<T> code, Consumer<T> done, Consumer<Exception> failed) {
+        this.process = process;
+        this.store = process.shared().machines().snapshots(
+                process.host().learners().stream().<SnapshotCalls>map(CalledLearner::new).toList(), object, this);
+        this.code = code;
+        this.done = done;
+        this.failed = failed;
+    }
+
+    /** @param failedAt is told each learner to which a call fails */
+    void run(IntConsumer failedAt) {
+        unanswering = failedAt;
+        resume();
+    }
+
+    /** Runs the code as far as it has answers. */
+    private void resume() {
+        next = new Wait(0, 0);
+        T result;
+        try {
+            result = code.run(store);
+        } catch (Pending _) {
+            return;
+        } catch (IOException | Failure e) {
+            failed.accept(e);
+            return;
+        } catch (InterruptedException e) {
+            throw RunFailure.crash(process.toString(), e);
+        }
+        done.accept(result);
+    }
+
+    @SuppressWarnings("unchecked") // each run of the code makes the same call at the same place
+    private <R> R await(Consumer<Consumer<R>> begin) {
+        Wait place = next;
+        next = new Wait(place.branch, place.step + 1);
+        Object known = answers.get(place);
+        if (known != null) {
+            return (R) known;
+        }
+        if (begun.add(place)) {
+            begin.accept(answer -> {
+                answers.put(place, answer);
+                resume();
+            });
+        }
+        throw new Pending();
+    }
+
+    @Override
+    public void sleep(long millis) {
+        this.<Boolean>await(wake -> process.after(TimeUnit.MILLISECONDS.toNanos(millis), () -> wake.accept(true)));
+    }
+
+    @Override
+    public List<String> sideBySide(List<Callable<String>> tasks) {
+        Wait after = next;
+        List<String> results = new ArrayList<>();
+        for (int i = 0; i < tasks.size(); i++) {
+            next = new Wait(i + 1, 0);
+            try {
+                results.add(tasks.get(i).call());
+            } catch (Pending _) {
+                // The other tasks go on meanwhile.
+            } catch (Exception e) {
+                throw RunFailure.crash(process.toString(), e);
+            }
+        }
+        if (results.size() < tasks.size()) {
+            throw new Pending();
+        }
+        next = after;
+        return results;
+    }
+
+    /** The counterpart of {@link HttpLearner}. */
+    private final class CalledLearner implements SnapshotCalls {
+        private final int id;
+
+        CalledLearner(int id) {
+            this.id = id;
+        }
+
+        private <R> Answer<R> ask(Function<LearnerService, R> request) {
+            return await(then -> process.call(id, ANSWER_NANOS, request, then));
+        }
+
+        private <R> R valueOf(Answer<R> answer) throws IOException {
+            return switch (answer) {
+                case Answer.Ok<R> ok -> ok.value();
+                case Answer.Failed<R> refusal -> {
+                    unanswering.accept(id);
+                    throw new IOException(refusal.reason() + " " + refusal.detail());
+                }
+            };
+        }
+
+        @Override
+        public long firstInstance() throws IOException {
+            return valueOf(ask(learner -> learner.log().first()));
+        }
+
+        @Override
+        public Newest newestSnapshot(String name) throws IOException {
+            Answer<Newest> answer = ask(learner -> newestOf(learner.checkpoints().list(name)));
+            return answer instanceof Answer.Failed<Newest> refusal && refusal.reason() == Refusal.Reason.NO_STORE
+                    ? new Newest.KeepsNothing() : valueOf(answer);
+        }
+
+        private Newest newestOf(List<Checkpoint> kept) {
+            return kept.isEmpty() ? new Newest.None() : new Newest.Has(kept.getLast().instance(),
+                    Duration.ofNanos(process.shared().events().nowNanos() - kept.getLast().storedNanos()));
+        }
+
+        @Override
+        public Loaded loadSnapshot(String name, long instance) throws IOException {
+            Checkpoint found = valueOf(ask(learner -> learner.checkpoints().at(name, instance)));
+            return new Loaded(found.log(), found.bytes().toByteArray());
+        }
+
+        @Override
+        public void storeSnapshot(String name, LogId log, long instance, byte[] state) throws IOException {
+            var _ = valueOf(ask(learner -> learner.checkpoints().put(name, log, instance, Bytes.wrap(state))));
+        }
+
+        @Override
+        public String howToStore(String name, String text) {
+            return "store '" + text + "' as the checkpoint '" + name + "' of " + this;
+        }
+
+        @Override
+        public String toString() {
+            return "learner " + id;
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.synod.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.replicate.SnapshotStore;
+import io.synod.simulation.option.ApplicationOptions;
+import io.synod.simulation.option.Mix;
+import io.synod.simulation.option.Options;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Random runs with replicated objects and locks, and the mutants of the library that those runs must catch. */
+class ApplicationTests {
+
+    static final Roles ASKS_ONE_LEARNER = new Roles() {
+        @Override
+        public SnapshotStore snapshots(List<SnapshotCalls> learners, String object, SnapshotStore.Waiting waiting) {
+            return Roles.super.snapshots(learners.subList(0, 1), object, waiting);
+        }
+    };
+
+    /** Returns the options of the seeds that have applications, and in which a mutant can show. */
+    private static Stream<Options> runs(Mix mix, Predicate<Options> isWanted) {
+        return LongStream.iterate(1, seed -> seed + 1).mapToObj(seed -> Options.draw(seed, mix))
+                .filter(options -> !options.applications().equals(ApplicationOptions.NONE)).filter(isWanted);
+    }
+
+    private static boolean hasTwoDisks(Options options) {
+        return options.cluster().layout().learners() >= 2 && !options.cluster().learnerMemory();
+    }
+
+    /** Returns the message of the first failure, after making sure that the genuine library passes that run. */
+    private static String firstFailure(Roles mutant, Stream<Options> runs) {
+        Result caught = runs.map(options -> Simulation.run(options, mutant, null, false))
+                .filter(result -> result.failure() != null).findFirst()
+                .orElseThrow(() -> new AssertionError("no seed has caught the mutant"));
+        assertThat(Simulation.run(caught.options()).failure()).isNull();
+        String message = String.valueOf(Objects.requireNonNull(caught.failure()).getMessage());
+        System.out.printf("seed %d  %s%n", caught.options().seed(), message);
+        return message;
+    }
+
+    @Test
+    void applicationsDoAllThatTheyAreThereFor() {
+        List<String> missing = new ArrayList<>(List.of("has stored a snapshot", "is active from", "fencing number",
+                "has found the object in order"));
+        Iterator<Options> runs = runs(Mix.BROAD, _ -> true).limit(40).iterator();
+        while (!missing.isEmpty() && runs.hasNext()) {
+            assertThat(Simulation.run(runs.next(), Roles.GENUINE, line -> missing.removeIf(line::contains), false)
+                    .failure()).isNull();
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void aRunWithApplicationsCanBeRepeated() {
+        Options options = runs(Mix.BROAD, ApplicationTests::hasTwoDisks).findFirst().orElseThrow();
+        assertThat(Simulation.run(options).traceHash()).isEqualTo(Simulation.run(options).traceHash());
+    }
+
+    @Test
+    void aCopyThatAsksOnlyOneLearnerIsCaught() {
+        assertThat(firstFailure(ASKS_ONE_LEARNER, runs(Mix.BROAD, ApplicationTests::hasTwoDisks).limit(100)))
+                .containsAnyOf("has a snapshot at instance", "the calls of applications");
+    }
+}
