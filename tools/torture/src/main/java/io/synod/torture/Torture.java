@@ -64,6 +64,7 @@ final class Torture {
                 doors.open();
                 await(doors::idle, "before the first fault, these doors get nothing done");
                 if (findings.isEmpty()) {
+                    line("every door works");
                     beganNanos = System.nanoTime();
                     nemesis.start(this::line);
                     watch(doors, nemesis);
@@ -96,6 +97,9 @@ final class Torture {
     private void finish(Doors doors, Nemesis nemesis) throws InterruptedException {
         doors.forgetWork();
         await(doors::idle, "in the healed cluster, these doors get nothing done");
+        if (findings.isEmpty()) {
+            line("every door works again");
+        }
         doors.end();
         await(doors::running, "the calls of these doors get no outcome");
         if (findings.isEmpty()) {
