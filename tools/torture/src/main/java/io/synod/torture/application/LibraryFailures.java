@@ -48,8 +48,10 @@ final class LibraryFailures {
 
     /** Says what it means that a copy of an object has stopped for a reason. */
     static Kind ofStoppedCopy(@Nullable Throwable reason) {
+        if (reason == null) {
+            return Kind.WRONG;
+        }
         return switch (reason) {
-            case null -> Kind.WRONG;
             case LogGoneException _ -> Kind.GONE;
             case IOException _ -> Kind.UNKNOWN;
             default -> ofStoppedCopy(reason.getCause());

@@ -161,7 +161,7 @@ public final class LocalApplication implements Application, AutoCloseable {
             }
             // A lease that was abandoned stays open until it has certainly run out.
             leases.values().stream().filter(former -> !former.isHeld()).map(Lease::fencingNumber).toList()
-                    .forEach(this::closeLease);
+                    .forEach(this::release);
             leases.put(lease.fencingNumber(), lease);
             return lease.fencingNumber();
         });
@@ -174,15 +174,7 @@ public final class LocalApplication implements Application, AutoCloseable {
     }
 
     @Override
-    public void release(long fence) throws CallFailure {
-        try {
-            closeLease(fence);
-        } catch (RuntimeException e) {
-            throw LibraryFailures.of(e);
-        }
-    }
-
-    private void closeLease(long fence) {
+    public void release(long fence) {
         Lease lease = leases.remove(fence);
         if (lease != null) {
             lease.close();

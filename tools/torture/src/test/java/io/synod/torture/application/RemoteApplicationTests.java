@@ -58,7 +58,7 @@ class RemoteApplicationTests {
                 return application.position();
             } catch (SocketException _) {
                 // The server does not listen yet.
-                Thread.yield();
+                Thread.onSpinWait();
             }
         }
     }
