@@ -116,8 +116,14 @@ public final class CheckpointCatalog<C> {
                 entries.stream().filter(entry -> entry.instance != instance || !entry.name.equals(name)).toList());
     }
 
-    /** Adds a checkpoint for which there is no {@link #refusal}. */
-    public Added<C> add(Entry<C> added) {
+    /**
+     * Adds a checkpoint for which there is no {@link #refusal}. A learner fetches checkpoints that are ahead of its own
+     * log, and a recovery may end with that log. So an object's newest checkpoint within the log stays, even as one
+     * checkpoint too many (rule O1).
+     *
+     * @param delivered the last instance that the learner has delivered
+     */
+    public Added<C> add(Entry<C> added, long delivered) {
         List<Entry<C>> next = new ArrayList<>(entries);
         next.removeIf(entry -> entry.instance == added.instance && entry.name.equals(added.name));
         List<Entry<C>> others = next.stream().filter(entry -> entry.name.equals(added.name))
@@ -127,6 +133,10 @@ public final class CheckpointCatalog<C> {
             if (others.size() - dropped.size() >= kept || other.instance < added.deletedBefore) {
                 dropped.add(other);
             }
+        }
+        if (added.instance > delivered && ObjectLayout.isCheckpointOfObject(added.name)) {
+            others.stream().filter(other -> isValid(other, added.log) && other.instance <= delivered
+                    && other.instance >= added.deletedBefore).reduce((_, later) -> later).ifPresent(dropped::remove);
         }
         next.removeAll(dropped);
         next.add(added);

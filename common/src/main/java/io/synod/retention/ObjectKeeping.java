@@ -2,7 +2,10 @@ package io.synod.retention;
 
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Deterministic;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +23,11 @@ public final class ObjectKeeping {
      *
      * @param first the first instance that the learner retains
      * @param stored the last instance that is durable
+     * @param delivered the last instance that was delivered
      * @param snapshot the instance of the newest durable snapshot of the log's state; 0 if there is none
-     * @param newest the newest checkpoint of each name, the oldest first
+     * @param checkpoints all checkpoints, the oldest first
      */
-    public record Holdings(long first, long stored, long snapshot, List<ObjectBase> newest) {}
+    public record Holdings(long first, long stored, long delivered, long snapshot, List<ObjectBase> checkpoints) {}
 
     /**
      * The answer to retention.
@@ -33,20 +37,28 @@ public final class ObjectKeeping {
      */
     public record Allowance(long through, @Nullable KeepingEffect task) {}
 
+    private final RetentionRules rules;
     private boolean isBusy;
     /** The tasks go on until no object's checkpoint is before this instance. */
     private long goal;
+
+    public ObjectKeeping() {
+        this(new RetentionRules());
+    }
+
+    ObjectKeeping(RetentionRules rules) {
+        this.rules = rules;
+    }
 
     /** Answers retention, which would drop the log up to the instance {@code wanted}. */
     public Allowance onCutWanted(long wanted, Holdings own) {
         // The cut may lie in the commit that is being formed, and so after the last durable instance.
         long soon = wanted + Math.max(0, own.stored - wanted) / 2;
         List<ObjectBase> behind = before(soon, own);
-        if (behind.isEmpty()) {
-            return new Allowance(wanted, null);
-        }
-        long through = Math.min(wanted, behind.getFirst().instance());
-        if (isBusy) {
+        // A fetched checkpoint may be ahead of the log. A recovery that ends with this log needs the one before it.
+        long through = Stream.concat(behind.stream(), newest(own, own.delivered)).mapToLong(ObjectBase::instance)
+                .reduce(wanted, rules::allowedCut);
+        if (isBusy || behind.isEmpty()) {
             return new Allowance(through, null);
         }
         isBusy = true;
@@ -68,9 +80,17 @@ public final class ObjectKeeping {
         isBusy = false;
     }
 
-    /** Returns the checkpoints of objects that lie before an instance, and whose later log the learner retains. */
+    /** Returns the objects' newest checkpoints, as far as they lie before an instance. */
     private static List<ObjectBase> before(long instance, Holdings own) {
-        return own.newest.stream().filter(base -> base.name().startsWith(ObjectLayout.SNAPSHOTS)
-                && base.instance() < instance && base.instance() + 1 >= own.first).toList();
+        return newest(own, Long.MAX_VALUE).filter(base -> base.instance() < instance).toList();
+    }
+
+    /** Returns each object's newest checkpoint up to an instance, if the log after it is retained; the oldest first. */
+    private static Stream<ObjectBase> newest(Holdings own, long last) {
+        SequencedMap<String, ObjectBase> newest = new LinkedHashMap<>();
+        own.checkpoints.stream().filter(base -> base.instance() <= last)
+                .forEach(base -> newest.putLast(base.name(), base));
+        return newest.values().stream()
+                .filter(base -> base.name().startsWith(ObjectLayout.SNAPSHOTS) && base.instance() + 1 >= own.first);
     }
 }

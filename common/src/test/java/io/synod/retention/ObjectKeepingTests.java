@@ -22,9 +22,9 @@ class ObjectKeepingTests {
         return List.of(new ObjectBase(SEATS, instance));
     }
 
-    /** The learner retains the instances from 11 to 200, and has a snapshot at 180. */
+    /** The learner has delivered 300, has stored the instances from 11 to 200, and has a snapshot at 180. */
     private static Holdings with(List<ObjectBase> newest) {
-        return new Holdings(11, 200, 180, newest);
+        return new Holdings(11, 200, 300, 180, newest);
     }
 
     @Test
@@ -64,6 +64,14 @@ class ObjectKeepingTests {
     void aCutThatIsNotDurableYetDoesNotPassACheckpoint() {
         assertThat(keeping.onCutWanted(300, with(seatsAt(290)))).isEqualTo(new Allowance(290, REFRESH));
         assertThat(keeping.onDone(with(seatsAt(290)))).isNull();
+    }
+
+    @Test
+    void aCheckpointAheadOfTheLogDoesNotFreeTheLogAfterTheOneBefore() {
+        assertThat(keeping.onCutWanted(100, with(List.of(new ObjectBase(SEATS, 40), new ObjectBase(SEATS, 301)))))
+                .isEqualTo(new Allowance(40, null));
+        assertThat(keeping.onCutWanted(100, with(List.of(new ObjectBase(SEATS, 40), new ObjectBase(SEATS, 300)))))
+                .isEqualTo(new Allowance(100, null));
     }
 
     @Test

@@ -57,6 +57,7 @@ public final class CheckpointStore {
     /** Numbers the files of checkpoints that are being written. */
     private final AtomicLong forming = new AtomicLong();
     private volatile CheckpointCatalog<Checkpoint> catalog;
+    private volatile LongSupplier delivered = () -> Long.MAX_VALUE;
 
     /**
      * Opens a directory, creating it if it is missing, and deletes the files that an earlier process did not finish.
@@ -92,6 +93,11 @@ public final class CheckpointStore {
                     + "; move what is damaged elsewhere", e);
         }
         catalog = new CheckpointCatalog<>(kept, continuation, found);
+    }
+
+    /** Tells the store how far the learner's log reaches, since fetched checkpoints may be ahead of that log. */
+    public void followLog(LongSupplier last) {
+        delivered = last;
     }
 
     private Path file(String name, long instance) {
@@ -205,7 +211,7 @@ public final class CheckpointStore {
         // Newer checkpoints may have been stored while this one was written.
         requireKept(stored.name(), stored.instance());
         StoreFiles.move(file, file(stored.name(), stored.instance()));
-        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored);
+        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored, delivered.getAsLong());
         catalog = added.catalog();
         for (Entry<Checkpoint> gone : added.dropped()) {
             Files.deleteIfExists(file(gone.name(), gone.instance()));

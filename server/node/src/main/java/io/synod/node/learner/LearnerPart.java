@@ -216,6 +216,9 @@ public final class LearnerPart implements RolePart {
         // Until acceptors name the new log, the stored instances belong to the former log.
         opened.nameLog(former != null && !role.logId().isKnown() && store().stored() > 0 ? former.log() : role.logId());
         opened.takesOver(former);
+        if (checkpoints.store() != null) {
+            checkpoints.store().followLog(opened::last);
+        }
         SuspectLog suspect = role.suspectLog();
         if (suspect != null) {
             opened.stop(suspect.text(), true);

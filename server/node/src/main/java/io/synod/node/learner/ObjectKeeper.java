@@ -4,6 +4,7 @@ import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.peer.CheckpointFetcher;
+import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
@@ -54,8 +55,10 @@ final class ObjectKeeper implements AutoCloseable {
 
     private ObjectKeeping.Holdings holdings() {
         List<Long> snapshots = store.snapshots();
-        return new ObjectKeeping.Holdings(log.first(), store.stored(), snapshots.isEmpty() ? 0 : snapshots.getLast(),
-                checkpoints.newestOfEach().stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
+        List<Checkpoint> all = checkpoints.store() == null ? List.of() : checkpoints.store().all();
+        return new ObjectKeeping.Holdings(log.first(), store.stored(), log.last(),
+                snapshots.isEmpty() ? 0 : snapshots.getLast(),
+                all.stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
     }
 
     private void run(KeepingEffect first) {

@@ -44,9 +44,9 @@ final class Keeper {
     }
 
     private ObjectKeeping.Holdings holdings() {
-        return new ObjectKeeping.Holdings(log.first(), store.stored(),
+        return new ObjectKeeping.Holdings(log.first(), store.stored(), log.last(),
                 store.snapshots().isEmpty() ? 0 : store.snapshots().lastKey(),
-                checkpoints.newestOfEach().stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
+                checkpoints.all().stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
     }
 
     private void begin(@Nullable KeepingEffect task) {

@@ -85,7 +85,7 @@ final class StoredCheckpoints {
         requireKept(name, state.instance());
         Checkpoint stored = new Checkpoint(name, state.instance(), state.logId(), life.wallNanos(), bytes, state);
         List<Checkpoint> before = all(name);
-        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored.toEntry());
+        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored.toEntry(), log.last());
         catalog = added.catalog();
         disk.checkpoints.removeIf(other -> other.instance() == stored.instance() && other.name().equals(name));
         disk.checkpoints.removeAll(contents(added.dropped()));
