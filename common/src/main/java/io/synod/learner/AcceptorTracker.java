@@ -16,6 +16,7 @@ import io.synod.role.Links;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -300,6 +301,10 @@ final class AcceptorTracker {
     /** Returns whether an acceptor, since its last start, has reported the same log id as this learner has. */
     boolean isOfLog(int acceptor) {
         return logId.isKnown() && states[acceptor].logId.equals(logId);
+    }
+
+    boolean isAnyOfLog() {
+        return IntStream.range(0, states.length).anyMatch(this::isOfLog);
     }
 
     /**

@@ -181,8 +181,11 @@ public final class Learner implements Role {
     private long held() {
         long durable = changes().tellable(delivery.durable().through());
         Memberships known = decisions.memberships();
-        return known != null && known.number() > Math.max(1, settledIn)
-                ? rules.heldWithoutCheckpoints(durable, known.start()) : durable;
+        if (known != null && known.number() > 1) {
+            return known.number() > settledIn ? rules.heldWithoutCheckpoints(durable, known.start()) : durable;
+        }
+        // After a restart, only an acceptor can say that the members have changed, since a snapshot does not.
+        return settledIn > 1 || decisions.acceptors().isAnyOfLog() ? durable : 0;
     }
 
     /** The learner's configured id. */
