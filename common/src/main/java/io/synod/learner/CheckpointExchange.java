@@ -36,6 +36,7 @@ public final class CheckpointExchange {
     /** An offer that is worth a fetch, and the peer that makes it. */
     private record Choice(ExchangePeer peer, Offer offer) {}
 
+    private final LearnerRules rules;
     /** The peers that were ever named. A peer that has left stays here, since a call to it may still be under way. */
     private final Map<String, ExchangePeer> known = new LinkedHashMap<>();
     private final List<Demand> demands = new ArrayList<>();
@@ -48,6 +49,14 @@ public final class CheckpointExchange {
     private long settling = 1;
     /** The membership in which the learner was settled last. Before the first time, no change counts as new. */
     private int settledIn = Integer.MAX_VALUE;
+
+    public CheckpointExchange() {
+        this(new LearnerRules());
+    }
+
+    CheckpointExchange(LearnerRules rules) {
+        this.rules = rules;
+    }
 
     /** Records that the learner has skipped part of the log, so that its checkpoints may have become useless. */
     public void unsettle() {
@@ -67,7 +76,7 @@ public final class CheckpointExchange {
 
     /** Takes a peer's list, which is of the given log. */
     public void onList(String peer, LogId log, List<Offer> offers) {
-        peer(peer).onList(own.log(), log, offers);
+        peer(peer).onList(own.log(), log, rules.heeded(offers));
     }
 
     /**

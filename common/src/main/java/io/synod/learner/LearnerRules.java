@@ -104,6 +104,11 @@ class LearnerRules {
         return Math.min(durable, start - 2);
     }
 
+    /** Returns those of a peer's offers that a learner considers fetching, which are all of them (rule O2). */
+    List<CheckpointExchange.Offer> heeded(List<CheckpointExchange.Offer> offers) {
+        return offers;
+    }
+
     /** Returns the instance up to which the log is still durable after part of it was found damaged (rule S9). */
     long durableBefore(StoreDamage damage, long durable) {
         return Math.min(durable, damage.first() - 1);

@@ -128,6 +128,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             }
         }
         workload.addPrograms(roles, checks, faults, trace, random.fork("programs"));
+        listeners.add(learnerStores.uploads(hosts));
         this.keys = settings.sealed() ? new KeyRotation(events, random.fork("keys"), hosts) : null;
         this.traffic = new TrafficCheck(clusterId, hosts.size(), checker, trace, keys);
         this.network = new VirtualNetwork(
@@ -281,7 +282,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         List<Role> watched = new ArrayList<>();
         for (Role role : roles.all()) {
             watched.add(new WatchedRole(role, name, roleFactory.trims(),
-                    checker.newTimeCheck(name, this::trueMillis), checker));
+                    checker.newTimeCheck(name, this::trueMillis), checker, learnerStores));
         }
         trace.record(host + " starts life " + start);
         listeners.forEach(listener -> listener.hostStarting(host, roles.client(), roles.learner()));

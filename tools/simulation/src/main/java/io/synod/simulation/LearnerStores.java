@@ -6,16 +6,22 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.message.Report;
 import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.learner.Backup;
+import io.synod.simulation.learner.Checkpoint;
 import io.synod.simulation.learner.KeepingCheck;
 import io.synod.simulation.learner.LearnerDisk;
 import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.learner.LearnerService;
+import io.synod.simulation.learner.SpreadCheck;
 import io.synod.simulation.learner.Surroundings;
+import io.synod.simulation.learner.Uploads;
+import io.synod.simulation.learner.VouchingCheck;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
+import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
@@ -39,6 +45,7 @@ final class LearnerStores {
     private final SeededRandom random;
     private final ClusterChecker checker;
     private final Surroundings around;
+    private final SpreadCheck spread = new SpreadCheck();
     private final boolean memory;
     private final @Nullable LearnerDisk[] disks;
     /** The directories of learners that run on one of another log. */
@@ -55,9 +62,9 @@ final class LearnerStores {
         int learners = options.cluster().layout().learners() + options.members().spareLearners();
         this.random = random;
         this.checker = checker;
-        this.around = new Surroundings(options, roles, events,
-                new LearnerHttp(events, options.network(), random.fork("http"), connects), checker,
-                new KeepingCheck(checker, checks), faults, trace);
+        LearnerHttp http = new LearnerHttp(events, options.network(), random.fork("http"), connects);
+        this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
+                new VouchingCheck(http, checker, checks), faults, trace);
         this.memory = options.cluster().learnerMemory();
         this.disks = new LearnerDisk[learners];
         this.lent = new LearnerDisk[learners];
@@ -67,6 +74,11 @@ final class LearnerStores {
     /** Carries the calls to the learners. */
     LearnerHttp http() {
         return around.http();
+    }
+
+    /** Returns what uploads checkpoints from the hosts of clients. */
+    ClusterListener uploads(List<Host> hosts) {
+        return new Uploads(around, random.fork("uploads"), hosts);
     }
 
     private VirtualDisk newDevice() {
@@ -115,6 +127,11 @@ final class LearnerStores {
         service(learner).accept(output);
     }
 
+    /** A learner has recorded a report. */
+    void reported(int learner, Report report) {
+        around.vouchingCheck().reported(learner, report);
+    }
+
     /** The host of a learner has crashed. */
     void crashed(int learner) {
         service(learner).end(false);
@@ -126,15 +143,14 @@ final class LearnerStores {
     }
 
     /**
-     * Lets a learner find a stored instance damaged in its next round, if it has stored any then and no other learner's
-     * store is damaged.
+     * Lets a learner find a stored instance damaged in its next round, if it has stored any then.
      *
      * @param found takes the instance
      */
     void damage(Host host, Learner learner, LongConsumer found) {
         host.execute((_, _) -> {
             LearnerDisk disk = disks[host.id()];
-            if (disk == null || disk.last() < disk.first() || lent[host.id()] != null || isAnotherDamaged(host.id())) {
+            if (disk == null || disk.last() < disk.first() || lent[host.id()] != null) {
                 return;
             }
             long instance = random.between(disk.first(), disk.last());
@@ -144,10 +160,17 @@ final class LearnerStores {
         });
     }
 
-    /** Lets the store of a running learner fail, if all others are well; returns whether it does. */
+    /** Flips a bit in a checkpoint of a learner, and returns that checkpoint; null if the learner has none. */
+    @Nullable
+    Checkpoint damageCheckpoint(int learner) {
+        LearnerDisk disk = disks[learner];
+        return disk == null ? null : disk.damageCheckpoint(random);
+    }
+
+    /** Lets the store of a running learner fail, unless it is of another log; returns whether it does. */
     boolean fail(Host host, Learner learner) {
         LearnerDisk disk = disks[host.id()];
-        if (memory || disk == null || !areAllWell()) {
+        if (memory || disk == null || lent[host.id()] != null) {
             return false;
         }
         disk.fail();
@@ -161,7 +184,8 @@ final class LearnerStores {
 
     /** A learner that is down gets the store of another log. */
     void exchange(int learner) {
-        lent[learner] = disks[learner];
+        lent[learner] = Objects.requireNonNullElseGet(disks[learner],
+                () -> new LearnerDisk(new StorageId(1, random.nextLong()), newDevice()));
         LearnerDisk other = new LearnerDisk(new StorageId(1, random.nextLong()), newDevice());
         other.fillWith(new LogId(random.nextLong() | 1), random.between(1, OTHER_LOG_INSTANCES_MAX));
         disks[learner] = other;
@@ -177,10 +201,6 @@ final class LearnerStores {
 
     boolean areAllWell() {
         return IntStream.range(0, disks.length).allMatch(this::isWell);
-    }
-
-    private boolean isAnotherDamaged(int learner) {
-        return IntStream.range(0, disks.length).anyMatch(other -> other != learner && !isWell(other));
     }
 
     /** Whether a learner runs on its own store, and that has not failed and is not known to be damaged. */
@@ -254,6 +274,13 @@ final class LearnerStores {
     boolean canRebuild(String name) {
         return members().stream()
                 .anyMatch(member -> member.log().first() <= 1 || member.usableSnapshots().containsKey(name));
+    }
+
+    /** Which member of a healed cluster lacks the newest snapshot of an object; null if none does. */
+    @Nullable
+    String lackedSnapshot() {
+        return spread.obstacle(members().stream()
+                .filter(member -> member.log().stopped() == null && !member.learner().progress().needsPeer()).toList());
     }
 
     /** The running learners that belong to the cluster and its present log. */

@@ -208,6 +208,10 @@ final class LivenessCheck {
         if (leaders() != 1) {
             return leaders() + " proposers lead";
         }
+        String lacked = learnerStores.lackedSnapshot();
+        if (lacked != null) {
+            return lacked;
+        }
         String change = openChange();
         String unaware = change == null ? unaware() : change;
         return unaware == null ? survivors.obstacle() : unaware;

@@ -4,6 +4,7 @@ import io.synod.learner.Learner;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.learner.Checkpoint;
 import io.synod.simulation.option.LearnerFaultOptions;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
@@ -16,8 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets learners' disks fill up, their stores fail, and learners start on the store of another log, at random moments
- * until it is stopped. An operator sees to the last two after a while.
+ * Lets learners' disks fill up, their checkpoints get damaged, their stores fail, and learners start on the store of
+ * another log, at random moments until it is stopped. An operator sees to the last two after a while.
  */
 final class StoreNemesis {
 
@@ -56,6 +57,7 @@ final class StoreNemesis {
         repeat(options.fullNanosMean(), this::fill);
         repeat(options.failureNanosMean(), this::fail);
         repeat(options.otherLogNanosMean(), this::startElsewhere);
+        repeat(options.checkpointDamageNanosMean(), this::damageCheckpoint);
         if (options.fullNanosMean() > 0) {
             look();
         }
@@ -133,6 +135,14 @@ final class StoreNemesis {
             trace.record("the store of the learner of " + host + " fails");
             counts.failedLearners++;
             restartLater(host, () -> {});
+        }
+    }
+
+    private void damageCheckpoint(Host host) {
+        Checkpoint damaged = stores.damageCheckpoint(host.id());
+        if (damaged != null) {
+            trace.record("a bit flips at " + host + " in the checkpoint " + damaged);
+            counts.damagedLearners++;
         }
     }
 

@@ -38,16 +38,19 @@ final class WatchedRole implements Role {
     private final Role role;
     private final NodeId self;
     private final ClusterChecker checker;
+    private final LearnerStores learnerStores;
     private final @Nullable TrimCheck trims;
     private final ProposalCheck proposals;
     private final ReadCheck reads;
     private final TimeCheck times;
 
     /** @param trims what an acceptor goes by when it trims */
-    WatchedRole(Role role, NodeId self, TrimCheck.Limits trims, TimeCheck times, ClusterChecker checker) {
+    WatchedRole(Role role, NodeId self, TrimCheck.Limits trims, TimeCheck times, ClusterChecker checker,
+            LearnerStores learnerStores) {
         this.role = role;
         this.self = self;
         this.checker = checker;
+        this.learnerStores = learnerStores;
         this.proposals = checker.newProposalCheck(self);
         this.times = times;
         this.reads = new ReadCheck(self);
@@ -121,6 +124,7 @@ final class WatchedRole implements Role {
         for (int i = later; i < effects.afterCommit().size(); i++) {
             if (role.type() == RoleType.LEARNER && effects.afterCommit().get(i).message() instanceof Report report) {
                 checker.recorded(self.id(), report);
+                learnerStores.reported(self.id(), report);
             }
         }
         if (role instanceof Learner learner) {

@@ -1,12 +1,29 @@
 package io.synod.learner;
 
 import io.synod.simulation.Roles;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Learners that are broken on purpose in how they treat the checkpoints of their peers. */
 public final class CheckpointMutants {
 
     private CheckpointMutants() {}
+
+    /** It fetches no checkpoint from its peers. */
+    public static Roles fetchesNothing() {
+        LearnerRules rules = new LearnerRules() {
+            @Override
+            List<CheckpointExchange.Offer> heeded(List<CheckpointExchange.Offer> offers) {
+                return List.of();
+            }
+        };
+        return new Roles() {
+            @Override
+            public CheckpointExchange checkpointExchange() {
+                return new CheckpointExchange(rules);
+            }
+        };
+    }
 
     /** It vouches for a change of members although it may lack snapshots of objects. */
     public static Roles holdsWithoutCheckpoints() {

@@ -66,6 +66,12 @@ final class CalmOptions {
                 ApplicationOptions.NONE);
     }
 
+    /** Returns options of a cluster with a spare learner, whose learners take a snapshot after every instance. */
+    static Options ofSnapshots(ClusterLayout layout) {
+        return of(layout, false, NETWORK, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1_024, 0, 1, 1, 1 << 20, 1,
+                new MemberOptions(0, 1, 0, 1));
+    }
+
     /** Returns options of a cluster with one client, whose log is formed at a given protocol level. */
     static Options ofLevel(ClusterLayout layout, int level) {
         return of(layout, false, NETWORK, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1_024, 0, 1 << 20, 100, 1 << 20, 1,

@@ -3,67 +3,73 @@ package io.synod.simulation;
 import static io.synod.simulation.DirectedRun.MILLIS;
 import static io.synod.simulation.DirectedRun.change;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.learner.CheckpointMutants;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.learner.LearnerService;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Learner 1 is to replace learner 0, and has the whole log, but not yet the snapshots of objects (rule M22). */
+/** Learner 1 replaces learner 0. It has the whole log, but cannot reach the snapshot of an object yet (rule M22). */
 class LackedCheckpointsTests {
 
-    private static final long LONG = 10_000 * MILLIS;
+    private static final String SEATS = ObjectLayout.SNAPSHOTS + "seats";
+    /** The learners are cut off from each other for less time than they wait for a silent peer. */
+    private static final long CUT = 2_500 * MILLIS;
 
-    private static DirectedRun withNewLearner(Roles roles, List<String> removed) {
-        DirectedRun run = new DirectedRun(CalmOptions.ofOperations(new ClusterLayout(3, 1, 1, false), 1), roles);
+    private static DirectedRun replacing(Roles roles) {
+        DirectedRun run = new DirectedRun(CalmOptions.ofSnapshots(new ClusterLayout(3, 1, 1, false)), roles);
         run.run(3_000 * MILLIS);
         run.cluster.expectAll();
         run.cluster.submit(5);
         run.run(2_000 * MILLIS);
-        settle(run, 0);
-        run.propose(change(List.of("learner-1"), removed), 1);
-        run.run(LONG);
+        run.cut(List.of(run.host("learner-1")), List.of(run.host("learner-0")), CUT);
+        LearnerService former = service(run, 0);
+        former.checkpoints().put(SEATS, former.log().logId(), former.log().last(),
+                Bytes.wrap(ObjectLayout.checkpointOf(new byte[1])));
+        run.propose(change(List.of("learner-1"), List.of("learner-0")), 1);
+        run.run(500 * MILLIS);
         return run;
     }
 
-    private static void settle(DirectedRun run, int membership) {
-        Objects.requireNonNull(run.cluster.rolesOf(run.host("learner-1")).learner()).checkpointsSettled(membership);
+    private static LearnerService service(DirectedRun run, int learner) {
+        return Objects.requireNonNull(run.cluster.learnerStores().http().running(learner));
     }
 
-    private static String removeFormerLearner(DirectedRun run) {
-        return run.ask(change(List.of(), List.of("learner-0")), 1);
-    }
-
-    @Test
-    void theFormerLearnerStaysUntilTheNewOneHasTheCheckpoints() {
-        DirectedRun run = withNewLearner(Roles.GENUINE, List.of());
-        assertThat(removeFormerLearner(run)).startsWith("the last change is not complete");
-        settle(run, 2);
-        run.run(LONG);
-
-        // After a restart, the learner cannot know what it has missed.
-        settle(run, 0);
-        assertThat(removeFormerLearner(run)).contains("0 of the learners that stay");
-
-        settle(run, 2);
-        assertThat(removeFormerLearner(run)).isEmpty();
-    }
-
-    @Test
-    void aReplacementInOneStepIsCompleteOnlyWhenTheNewLearnerHasTheCheckpoints() {
-        DirectedRun run = withNewLearner(Roles.GENUINE, List.of("learner-0"));
+    private static void assertCompleteOnlyAfterTheCut(DirectedRun run) {
+        run.run(1_200 * MILLIS);
+        assertThat(service(run, 1).usableSnapshots()).isEmpty();
         assertThat(run.cluster.members().waitsFor()).isNotNull();
 
-        settle(run, 2);
-        run.run(LONG);
+        run.run(5_000 * MILLIS);
+        assertThat(service(run, 1).usableSnapshots()).containsKey(SEATS);
         assertThat(run.cluster.members().waitsFor()).isNull();
     }
 
     @Test
-    void aMutantLetsTheOnlyLearnerWithTheCheckpointsGo() {
-        Roles mutant = CheckpointMutants.holdsWithoutCheckpoints();
-        assertThat(removeFormerLearner(withNewLearner(mutant, List.of()))).isEmpty();
-        assertThat(withNewLearner(mutant, List.of("learner-0")).cluster.members().waitsFor()).isNull();
+    void theChangeIsCompleteOnlyWhenTheNewLearnerHasTheSnapshot() {
+        assertCompleteOnlyAfterTheCut(replacing(Roles.GENUINE));
+    }
+
+    /** The store's newest snapshot lies after the change, so the learner starts without knowing of the change. */
+    @Test
+    void aRestartDoesNotMakeTheNewLearnerVouch() {
+        DirectedRun run = replacing(Roles.GENUINE);
+        run.cluster.submit(1);
+        run.run(500 * MILLIS);
+        run.cluster.stop(run.host("learner-1"), MILLIS);
+
+        assertCompleteOnlyAfterTheCut(run);
+    }
+
+    @Test
+    void aMutantVouchesWithoutTheSnapshot() {
+        assertThatThrownBy(() -> replacing(CheckpointMutants.holdsWithoutCheckpoints()).run(1_200 * MILLIS))
+                .isInstanceOf(RunFailure.class).hasMessageStartingWith("M22");
     }
 }

@@ -26,20 +26,27 @@ public final class KeepingCheck {
     /**
      * Retention has moved a learner's first instance.
      *
-     * @param checkpoints the learner's checkpoints, the oldest first
+     * @param last the last instance that the learner has delivered
      */
-    void cut(Host host, List<Checkpoint> checkpoints, long before, long first, long stored) {
-        Set<String> lost = objectsWithin(checkpoints, before, Long.MAX_VALUE);
-        lost.removeAll(objectsWithin(checkpoints, first, Long.MAX_VALUE));
-        checks.that(lost.isEmpty(), "O1", "%s drops the log up to instance %d, with values that %s do not have", host,
-                first - 1, lost);
+    void cut(Host host, List<Checkpoint> checkpoints, long before, long first, long last) {
+        for (long end : new long[] {Long.MAX_VALUE, last}) {
+            Set<String> lost = objectsWithin(checkpoints, before, end);
+            lost.removeAll(objectsWithin(checkpoints, first, end));
+            checks.that(lost.isEmpty(), "O1", "%s drops the log up to instance %d of its %d, which %s still need", host,
+                    first - 1, last, lost);
+        }
     }
 
-    /** A learner has stored a checkpoint, which has changed its checkpoints of that name. */
-    void added(Host host, Checkpoint added, List<Checkpoint> before, List<Checkpoint> after, long first, long stored) {
-        Set<String> lost = objectsWithin(before, first, Long.MAX_VALUE);
-        lost.removeAll(objectsWithin(after, first, Long.MAX_VALUE));
-        checks.that(lost.isEmpty(), "O1", "%s drops its last usable checkpoint for %s", host, added);
+    /**
+     * A learner has stored a checkpoint, which has changed its checkpoints of that name. It must keep one that its own
+     * log reaches, because a recovery may end with that log. Only the object's deletion ends this (rule O2).
+     */
+    void added(Host host, Checkpoint added, List<Checkpoint> before, List<Checkpoint> after, long first, long last) {
+        long deletedBefore = added.toEntry().deletedBefore();
+        Set<String> lost = objectsWithin(before, Math.max(first, deletedBefore + 1), last);
+        lost.removeAll(objectsWithin(after, first, last));
+        checks.that(lost.isEmpty(), "O1", "%s has the instances %d to %d, and drops its last checkpoint there for %s",
+                host, first, last, added);
     }
 
     /** Returns the names of the objects that can be rebuilt from a checkpoint and a range of the log. */

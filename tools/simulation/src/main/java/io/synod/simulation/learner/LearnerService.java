@@ -32,7 +32,7 @@ public final class LearnerService {
         @Override
         public void cut(long before) {
             around.trace().print(() -> host() + " retains the log from instance " + store.first() + " on");
-            around.keepingCheck().cut(host(), checkpoints.all(), before, store.first(), store.stored());
+            around.keepingCheck().cut(host(), checkpoints.all(), before, store.first(), log.last());
         }
 
         @Override
@@ -87,6 +87,7 @@ public final class LearnerService {
         around.http().listen(this);
         if (hasDisk) {
             fetcher.start();
+            around.vouchingCheck().unsettled(this);
         }
     }
 
@@ -103,6 +104,7 @@ public final class LearnerService {
                 log.restore(snapshot);
                 if (hasDisk) {
                     fetcher.skipped();
+                    around.vouchingCheck().unsettled(this);
                 }
             }
             case ReadPoint point -> log.nameLog(point.logId());
@@ -166,6 +168,16 @@ public final class LearnerService {
             }
         }
         return usable;
+    }
+
+    /** Whether this learner has a checkpoint of a name with the log after it, or had one that turned out damaged. */
+    boolean hasFetched(String name) {
+        Checkpoint newest = checkpoints.newest(name);
+        return newest != null && newest.instance() + 1 >= log.first() || checkpoints.wasDamaged(name);
+    }
+
+    Peers peers() {
+        return peers;
     }
 
     boolean isRunning() {

@@ -4,7 +4,10 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Memberships;
 import io.synod.simulation.world.Host;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,10 +25,17 @@ final class Peers {
 
     private record Headed<T>(T body, LogId log, Memberships memberships) {}
 
+    private record Begun(String peer, long nanos) {}
+
+    /** The protocol lets a learner go on without a peer that is silent for this long. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final LearnerHttp http;
     private final Host host;
+    /** The calls that are under way. */
+    private final List<Begun> open = new ArrayList<>();
+    private final Set<String> failed = new TreeSet<>();
 
     Peers(LearnerHttp http, Host host) {
         this.http = http;
@@ -48,14 +58,37 @@ final class Peers {
     }
 
     <T> void call(String peer, Function<PeerAnswers, T> request, Consumer<Reply<T>> then) {
-        http.call(host, Integer.parseInt(peer), SILENT_NANOS_MAX,
-                service -> new Headed<>(request.apply(service.peerAnswers()), service.log().logId(),
-                        service.host().node().memberships()),
-                answer -> then.accept(switch (answer) {
-                    case Answer.Ok<Headed<T>>(var headed) -> judge(headed);
-                    case Answer.Failed<Headed<T>>(var reason, var detail) ->
-                            new Reply<T>(new Answer.Failed<>(reason, detail), LogId.UNKNOWN, false);
-                }));
+        Begun begun = new Begun(peer, host.localNanos());
+        open.add(begun);
+        http.call(host, Integer.parseInt(peer), SILENT_NANOS_MAX, service -> new Headed<>(
+                request.apply(service.peerAnswers()), service.log().logId(), service.host().node().memberships()),
+                answer -> {
+                    Reply<T> reply = switch (answer) {
+                        case Answer.Ok<Headed<T>>(var headed) -> judge(headed);
+                        case Answer.Failed<Headed<T>>(var reason, var detail) ->
+                                new Reply<T>(new Answer.Failed<>(reason, detail), LogId.UNKNOWN, false);
+                    };
+                    open.remove(begun);
+                    if (isLate(begun) || answer instanceof Answer.Failed<Headed<T>> refused
+                            && (refused.reason() == Refusal.Reason.DOWN || refused.reason() == Refusal.Reason.SILENT)) {
+                        failed.add(peer);
+                    }
+                    then.accept(reply);
+                });
+    }
+
+    private boolean isLate(Begun call) {
+        return host.localNanos() - call.nanos >= PATIENCE_NANOS;
+    }
+
+    /** Whether a peer was down or silent in a call since {@link #forgetFailures}. */
+    boolean hasFailed(int learner) {
+        String peer = Integer.toString(learner);
+        return failed.contains(peer) || open.stream().anyMatch(call -> call.peer.equals(peer) && isLate(call));
+    }
+
+    void forgetFailures() {
+        failed.clear();
     }
 
     /** A learner takes nothing from a peer whose level it does not speak or whose members it does not know yet. */

@@ -74,6 +74,10 @@ final class StoredCheckpoints {
         return found;
     }
 
+    boolean wasDamaged(String name) {
+        return disk.damagedCheckpoints.stream().anyMatch(damaged -> damaged.name().equals(name));
+    }
+
     void requireKept(String name, long instance) {
         String refusal = catalog.refusal(log.logId(), name, instance);
         if (refusal != null) {
@@ -91,7 +95,7 @@ final class StoredCheckpoints {
         disk.checkpoints.removeAll(contents(added.dropped()));
         disk.checkpoints.add(stored);
         trace.print(() -> life.host() + " stores the checkpoint " + stored);
-        check.added(life.host(), stored, before, all(name), store.first(), store.stored());
+        check.added(life.host(), stored, before, all(name), store.first(), log.last());
         return stored;
     }
 

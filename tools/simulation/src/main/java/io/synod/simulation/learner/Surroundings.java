@@ -14,5 +14,6 @@ public record Surroundings(
         LearnerHttp http,
         ClusterChecker checker,
         KeepingCheck keepingCheck,
+        VouchingCheck vouchingCheck,
         FaultCounters faults,
         Trace trace) {}

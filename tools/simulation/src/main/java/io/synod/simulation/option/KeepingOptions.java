@@ -9,18 +9,20 @@ import io.synod.simulation.random.SeededRandom;
  * @param retention how much of the log a learner keeps on its disk
  * @param memoryInstances how many of the newest instances a learner with a disk keeps in memory
  * @param checkpointsKept how many checkpoints of each name it keeps
+ * @param uploadNanosMean the mean time between two uploads of checkpoints that no running object makes; 0 for none
  */
-public record KeepingOptions(Retention retention, long memoryInstances, int checkpointsKept) {
+public record KeepingOptions(Retention retention, long memoryInstances, int checkpointsKept, long uploadNanosMean) {
 
     /** Learners keep the whole log. */
     public static final KeepingOptions ALL =
-            new KeepingOptions(new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), 1 << 18, 3);
+            new KeepingOptions(new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), 1 << 18, 3, 0);
 
     static KeepingOptions draw(SeededRandom random) {
         Retention retention = new Retention(
                 random.chance(0.7) ? random.logBetween(10, 1_000) : Long.MAX_VALUE,
                 random.chance(0.2) ? random.logBetween(10_000, 2_000_000) : Long.MAX_VALUE,
                 random.chance(0.2) ? random.logBetween(1_000, 20_000) : Long.MAX_VALUE);
-        return new KeepingOptions(retention, random.logBetween(2, 64), random.pick(1, 2, 3));
+        return new KeepingOptions(retention, random.logBetween(2, 64), random.pick(1, 2, 3),
+                random.chance(0.7) ? random.logBetween(300_000_000L, 10_000_000_000L) : 0);
     }
 }

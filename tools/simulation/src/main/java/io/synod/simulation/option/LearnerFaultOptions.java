@@ -10,11 +10,13 @@ import io.synod.simulation.random.SeededRandom;
  * @param otherLogNanosMean between learners that are started on the store of another log
  * @param wrongShare how often, of 1, a learner gives another a batch that was not decided, where acceptors show which
  *     was
+ * @param checkpointDamageNanosMean between bits that flip in checkpoints
  */
 public record LearnerFaultOptions(
-        long fullNanosMean, long failureNanosMean, long otherLogNanosMean, double wrongShare) {
+        long fullNanosMean, long failureNanosMean, long otherLogNanosMean, double wrongShare,
+        long checkpointDamageNanosMean) {
 
-    public static final LearnerFaultOptions NONE = new LearnerFaultOptions(0, 0, 0, 0);
+    public static final LearnerFaultOptions NONE = new LearnerFaultOptions(0, 0, 0, 0, 0);
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -24,12 +26,11 @@ public record LearnerFaultOptions(
         }
         boolean often = mix == Mix.STORES;
         long full = nanosMean(random, often);
-        if (cluster.layout().learners() == 1) {
-            // Nobody else has what it would lose, and acceptors would take it for right.
-            return new LearnerFaultOptions(full, 0, 0, 0);
-        }
-        return new LearnerFaultOptions(full, nanosMean(random, often), nanosMean(random, often),
-                often || random.chance(0.2) ? 0.3 : 0);
+        long failure = nanosMean(random, often);
+        // Acceptors would take the only learner's other log for the right one.
+        long otherLog = cluster.layout().learners() == 1 ? 0 : nanosMean(random, often);
+        return new LearnerFaultOptions(full, failure, otherLog, often || random.chance(0.2) ? 0.3 : 0,
+                nanosMean(random, often));
     }
 
     private static long nanosMean(SeededRandom random, boolean often) {
