@@ -265,17 +265,6 @@ final class LearnerStores {
                         && peer.learner().logId().equals(learner.logId()) && peer.gives(learner.progress().next()));
     }
 
-    /**
-     * Whether a running member can give an object's state: from a checkpoint and the log after it, or from the whole
-     * log.
-     *
-     * @param name the name of the object's snapshots
-     */
-    boolean canRebuild(String name) {
-        return members().stream()
-                .anyMatch(member -> member.log().first() <= 1 || member.usableSnapshots().containsKey(name));
-    }
-
     /** Which member of a healed cluster lacks the newest snapshot of an object; null if none does. */
     @Nullable
     String lackedSnapshot() {
