@@ -71,6 +71,11 @@ public final class Simulation {
             cluster.submit(1);
             await("the probes' outcomes, one leader, and level learners", cluster.liveness()::obstacle);
             cluster.liveness().checkEnd();
+            if (cluster.recoverIfHalted()) {
+                pass(2 * HEALTHY_LOAD_NANOS);
+                cluster.submit(1);
+                await("a recovery of the halted cluster", cluster.liveness()::obstacle);
+            }
             cluster.workload().judge();
         } catch (RunFailure found) {
             failure = found;

@@ -37,7 +37,8 @@ public record Options(
     public static Options draw(long seed, Mix mix) {
         SeededRandom random = new SeededRandom(seed).fork("options").fork(mix.name());
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
-        long faultyNanos = mix == Mix.BROAD && random.chance(0.03) ? 240 * SECOND : random.between(25, 45) * SECOND;
+        long faultyNanos = (mix == Mix.BROAD || mix == Mix.RECOVERIES) && random.chance(0.03) ? 240 * SECOND
+                : random.between(25, 45) * SECOND;
         Mix like = mix != Mix.STREAMS ? mix : random.fork("like").pick(Mix.BROAD, Mix.OPERATIONS, Mix.RECOVERIES,
                 Mix.SESSIONS, Mix.SESSIONS, Mix.STORES, Mix.MEMBERS, Mix.TRIMMING);
         Mix drawn = switch (like) {
