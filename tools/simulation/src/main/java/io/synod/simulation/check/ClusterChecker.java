@@ -1,10 +1,6 @@
 package io.synod.simulation.check;
 
 import io.synod.acceptor.AcceptorWrite;
-import io.synod.learner.Delivered;
-import io.synod.learner.LearnerRestored;
-import io.synod.learner.LearnerSnapshot;
-import io.synod.learner.LearnerStopped;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
@@ -23,7 +19,6 @@ import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
-import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.Report;
@@ -33,7 +28,6 @@ import io.synod.role.Output;
 import io.synod.role.Write;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +64,9 @@ public final class ClusterChecker {
 
     /** The last instance that was taken over from a former log. */
     private long takenOver;
-    private final List<LearnerMirror> learners;
-    private final Map<Long, Long> hashes = new TreeMap<>();
+    private final LearnerMirrors learners;
     private final Map<Ballot, LogId> logsOfBallots = new TreeMap<>();
     private final LogLevels levels;
-    private final Map<Integer, LeftBehindLearner> leftBehind = new HashMap<>();
     private final Set<Long> proposedBatches = new HashSet<>();
 
     /**
@@ -93,9 +85,7 @@ public final class ClusterChecker {
         this.formation = new LogFormationCheck(layout.acceptorIds(), ids, checks);
         this.acceptors = new AcceptorMirror[ids];
         this.commitFailed = new boolean[ids];
-        this.learners = IntStream.range(0, learners)
-                .mapToObj(id -> new LearnerMirror(id, checks))
-                .toList();
+        this.learners = new LearnerMirrors(learners, log, checks);
     }
 
     public LogMirror log() {
@@ -176,9 +166,8 @@ public final class ClusterChecker {
         levels.continueAfter(0, log.decided().members());
         log.startAnew();
         dropped = 0;
-        hashes.clear();
         later.clear();
-        learners.forEach(LearnerMirror::loseLog);
+        learners.loseLog();
     }
 
     /**
@@ -187,8 +176,7 @@ public final class ClusterChecker {
      * @param runsOn whether a learner keeps running in the log that it is in
      */
     public void continueAfter(long last, ClusterLayout members, Quorums quorums, IntPredicate runsOn) {
-        IntStream.range(0, learners.size()).filter(runsOn).forEach(learner -> leftBehind.computeIfAbsent(learner,
-                _ -> new LeftBehindLearner(learner, delivered(learner), log.decided(), checks)));
+        learners.continueAfter(last, runsOn);
         founders = members;
         formation.lose(members.acceptorIds());
         levels.continueAfter(last, log.decided().members());
@@ -198,9 +186,7 @@ public final class ClusterChecker {
         Arrays.fill(acceptors, null);
         dropped = 0;
         takenOver = last;
-        hashes.keySet().removeIf(instance -> instance > last);
         later.clear();
-        learners.forEach(learner -> learner.continueAfter(last));
     }
 
     /** A commit of an acceptor's store failed: nothing that rests on the store may leave until it has a new one. */
@@ -215,14 +201,12 @@ public final class ClusterChecker {
 
     /** A learner starts, with everything up to an instance; {@code durable} says whether it has a store. */
     public void learnerStarted(int learner, long remembered, boolean durable) {
-        leftBehind.remove(learner);
-        learners.get(learner).restart(remembered, durable);
+        learners.restarting(learner).restart(remembered, durable);
     }
 
     /** A learner starts on the store of another log, in which it had delivered up to an instance. */
     public void learnerStartedElsewhere(int learner, long remembered) {
-        leftBehind.remove(learner);
-        learners.get(learner).restartElsewhere(remembered);
+        learners.restarting(learner).restartElsewhere(remembered);
     }
 
     /** Whether a learner has started on the store of another log, or with a wrong configuration. */
@@ -232,7 +216,7 @@ public final class ClusterChecker {
 
     /** Whether a learner has not started since it was left running in a former log. */
     public boolean isLeftBehind(int learner) {
-        return leftBehind.containsKey(learner);
+        return learners.isLeftBehind(learner);
     }
 
     /** The nodes that belong to the cluster: until members change, those that its log was formed with. */
@@ -371,7 +355,7 @@ public final class ClusterChecker {
                         acceptor,
                         trimmed.trimPoint(),
                         log.decided().watermark());
-                long durable = learners.stream().filter(it -> it.durableEver() >= trimmed.trimPoint()).count();
+                long durable = learners.everHolding(trimmed.trimPoint());
                 checks.that(
                         durable >= (trimmed.trimPoint() == takenOver ? 1
                                 : Math.max(1, trimMin - excluded.cardinality())),
@@ -445,7 +429,7 @@ public final class ClusterChecker {
                 dropped = Math.max(dropped, state.trimPoint());
             }
             case LearnerRegistered ok -> checkWatermark(from, ok.watermark());
-            case Report report -> checkReport(from, report);
+            case Report report -> learners.sent(from, report, formation.log());
             default -> checks.passed();
         }
     }
@@ -475,45 +459,9 @@ public final class ClusterChecker {
                 log.decided().watermark());
     }
 
-    private void checkReport(NodeId from, Report report) {
-        if (!report.logId().isKnown()) {
-            // It answers a probe before it knows the log, so it claims nothing of it.
-            return;
-        }
-        if (!report.logId().equals(formation.log())) {
-            checks.that(isElsewhere(from.id()) || isLeftBehind(from.id()), "S9", "%s reports on log %s", from,
-                    report.logId());
-            return;
-        }
-        checks.that(
-                report.held() <= learners.get(from.id()).highestDurable(),
-                "S9",
-                "%s reports %d as durable, but it never was beyond %d",
-                from,
-                report.held(),
-                learners.get(from.id()).highestDurable());
-        for (PrefixHash hash : report.hashes()) {
-            Long known = hashes.putIfAbsent(hash.instance(), hash.hash());
-            checks.that(
-                    known == null || known == hash.hash(),
-                    "S13",
-                    "%s has the hash %x at instance %d, another learner %x",
-                    from,
-                    hash.hash(),
-                    hash.instance(),
-                    known);
-        }
-    }
-
     /** A learner has recorded a report, which leaves later: in a replica perhaps only after a commit. */
     public void recorded(int learner, Report report) {
-        checks.that(
-                report.held() <= learners.get(learner).durable() || isLeftBehind(learner),
-                "S9",
-                "learner %d reports %d as durable, but it is only up to %d",
-                learner,
-                report.held(),
-                learners.get(learner).durable());
+        learners.recorded(learner, report);
     }
 
     /** A learner has recorded that it has everything up to an instance, which takes effect at the end of the round. */
@@ -523,46 +471,7 @@ public final class ClusterChecker {
 
     /** A learner hands an output to its service. */
     public void output(int learner, Output output) {
-        LeftBehindLearner former = leftBehind.get(learner);
-        if (former != null) {
-            former.output(output);
-            if (output instanceof LearnerStopped) {
-                learners.get(learner).stop();
-            }
-            return;
-        }
-        switch (output) {
-            case Delivered delivered -> learners.get(learner).deliver(delivered, log);
-            case LearnerRestored restored ->
-                    learners.get(learner).restore(restored.snapshot().instance(), log.decided().watermark());
-            case LearnerSnapshot snapshot -> learners.get(learner).snapshot(snapshot, log);
-            case LearnerStopped stopped -> checkStop(learner, stopped);
-            default -> checks.passed();
-        }
-    }
-
-    /**
-     * A learner may stop only where an instance that it lacks is trimmed, its store has failed or is of another log.
-     */
-    private void checkStop(int learner, LearnerStopped stopped) {
-        LearnerMirror mirror = learners.get(learner);
-        mirror.stop();
-        long next = learners.get(learner).delivered() + 1;
-        boolean gone = dropped >= next;
-        for (AcceptorMirror acceptor : acceptors) {
-            gone |= acceptor != null && acceptor.trimPoint() >= next;
-        }
-        checks.that(
-                switch (stopped.reason()) {
-                    case BELOW_TRIM -> gone;
-                    case STORE_FAILED -> mirror.hasFailed();
-                    case OTHER_LOG -> mirror.isElsewhere();
-                    case HASH_DIFFERS, TWO_VALUES -> false;
-                },
-                "S12",
-                "learner %d stops at instance %d without need: %s",
-                learner,
-                next - 1,
-                stopped.detail());
+        learners.output(learner, output, () -> IntStream.range(0, acceptors.length).mapToLong(this::trimPoint)
+                .reduce(dropped, Math::max));
     }
 }
