@@ -55,16 +55,15 @@ final class Survivors implements ClusterListener {
     @Override
     public void heal() {
         events.after(LOOK_NANOS, () -> {
-            if (cluster.hosts().stream().noneMatch(Host::isHung)) {
-                List.copyOf(outlived.keySet()).stream().filter(this::isHelpless).forEach(host -> cluster.stop(host, 1));
-            }
+            List.copyOf(outlived.keySet()).stream().filter(this::isHelpless).forEach(host -> cluster.stop(host, 1));
             heal();
         });
     }
 
     private boolean isHelpless(Host host) {
         return host.type() == NodeType.LEARNER ? checker.members().learnerIds().contains(host.id())
-                : checker.isFormedEverywhere() && !cluster.liveness().reachesMembers(host);
+                : checker.isFormedEverywhere() && cluster.hosts().stream().noneMatch(Host::isHung)
+                        && !cluster.liveness().reachesMembers(host);
     }
 
     /** Returns which survivor has yet to notice the present log; null if there is none. */
