@@ -78,6 +78,8 @@ final class LogFormation {
     /** Whether any learner is known to have delivered instances of the log that this acceptor votes in. */
     private boolean deliveredHere;
     private boolean outForLearners;
+    /** Whether the acceptor is out for naming another log than a peer, which their configurations may explain. */
+    private boolean mayDiffer;
 
     private Status status = Status.FORMING;
     private LogId logId = LogId.UNKNOWN;
@@ -394,9 +396,15 @@ final class LogFormation {
 
     // Rejoining
 
+    /** An acceptor that rejoins forms no log, even after a restart. So it must not rejoin while no log is formed. */
+    private boolean awaitsCorrection() {
+        return mayDiffer && told == null && !storageFailed;
+    }
+
     /** Returns what an operator must do so that the acceptor votes again. */
     RejoinRemedy remedy() {
-        if (status == Status.FORMING || status == Status.VOTING || outForLearners || removed != null) {
+        if (status == Status.FORMING || status == Status.VOTING || outForLearners || removed != null
+                || awaitsCorrection()) {
             return RejoinRemedy.NONE;
         }
         Membership members = told == null ? configured : told.newest();
@@ -435,6 +443,9 @@ final class LogFormation {
         if (outForLearners) {
             return "it has lost nothing, and a rejoin would discard what it holds (" + reason
                     + "); then start it again";
+        }
+        if (awaitsCorrection()) {
+            return "it knows of no log that it could rejoin (" + reason + ")";
         }
         return switch (remedy()) {
             case NEW_CLUSTER ->
@@ -533,6 +544,7 @@ final class LogFormation {
         for (int i = 0; i < peers.length; i++) {
             Peer peer = peers[i];
             if (peer.answered && peer.logId.isKnown() && !peer.logId.equals(candidate)) {
+                mayDiffer = continuation != null || formsAtOtherLevel(peer.logId);
                 stayOut("acceptor " + i + " knows log " + peer.logId + ", this acceptor can only form log " + candidate
                         + (formsAtOtherLevel(peer.logId)
                                 ? ": they form logs at different protocol levels; give all the same version and"

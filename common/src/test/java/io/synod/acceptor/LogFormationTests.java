@@ -597,6 +597,15 @@ class LogFormationTests {
     }
 
     @Test
+    void acceptorsThatCannotAgreeOnALogRefuseToRejoin() {
+        Cluster cluster = formingAt(Levels.LINKS, Levels.LINKS, Levels.OLDEST);
+
+        cluster.run(0, (acceptor, effects) -> assertThat(acceptor.rejoin(1, effects)).contains("knows of no log"));
+
+        assertThat(cluster.status(0)).isEqualTo(Status.OUT);
+    }
+
+    @Test
     void anAcceptorThatStayedOutForTheMistakeOfAnotherVotesOnceThatOneIsCorrected() {
         int[] levels = {Levels.LINKS, Levels.LINKS, Levels.OLDEST};
         Cluster cluster = formingAt(levels);
