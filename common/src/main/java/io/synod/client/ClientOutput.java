@@ -1,5 +1,6 @@
 package io.synod.client;
 
+import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.role.Output;
 
@@ -21,13 +22,15 @@ public sealed interface ClientOutput extends Output {
      * @param lane the lane
      * @param firstSerial the serial of the first value
      * @param count how many values, 1 or more
+     * @param log the log that delivered them. An outcome may wait for a learner's answer until the client is in
+     *     another log, which need not have the values
      * @param instance the instance that delivered them
      * @param firstIndex the index of the first value among all values that the instance delivered, from 0; the other
      *     values follow it. Negative if the index is unknown. That happens if other clients' values come first in the
      *     instance, and no learner has reported how many of them there are
      * @param latencyNanos the time from the submit call to now, in nanoseconds
      */
-    record Decided(int lane, long firstSerial, int count, long instance, int firstIndex, long latencyNanos)
+    record Decided(int lane, long firstSerial, int count, LogId log, long instance, int firstIndex, long latencyNanos)
             implements ClientOutput {
 
         Decided withFirstIndex(int index) {
@@ -35,7 +38,7 @@ public sealed interface ClientOutput extends Output {
         }
 
         Decided at(long newInstance, int index) {
-            return new Decided(lane, firstSerial, count, newInstance, index, latencyNanos);
+            return new Decided(lane, firstSerial, count, log, newInstance, index, latencyNanos);
         }
     }
 

@@ -186,7 +186,8 @@ final class Lane {
     /** Gives delivered values their outcomes. Returns false if they are not the values that the lane expected next. */
     boolean onDelivered(Run run, long instance, LogId logId, long nowNanos, Effects effects) {
         Locator.Question question = ask(run, instance, logId, nowNanos);
-        OutstandingValues.Place place = new OutstandingValues.Place(session, instance, run.firstIndex(), question);
+        OutstandingValues.Place place =
+                new OutstandingValues.Place(logId, session, instance, run.firstIndex(), question);
         if (!outstanding.deliver(run.firstNumber(), run.count(), place, nowNanos, effects)) {
             return false;
         }

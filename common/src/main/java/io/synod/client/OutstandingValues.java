@@ -1,6 +1,7 @@
 package io.synod.client;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.stream.AtomicAppend;
@@ -30,7 +31,7 @@ final class OutstandingValues {
      * @param firstIndex the index of the run's first value; below 0 if the index is not known
      * @param question the client's question to the cluster's learners about the run; null if there was nothing to ask
      */
-    record Place(SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
+    record Place(LogId log, SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
 
     private final int lane;
     private final ClientRules rules;
@@ -250,7 +251,7 @@ final class OutstandingValues {
         long latencyNanos = nowNanos - submission.submittedNanos;
         int index = place.firstIndex < 0 ? place.firstIndex : place.firstIndex + offset;
         ClientOutput.Decided decided =
-                new ClientOutput.Decided(lane, serial, count, place.instance, index, latencyNanos);
+                new ClientOutput.Decided(lane, serial, count, place.log, place.instance, index, latencyNanos);
         if (place.question == null) {
             outcomes.give(decided, effects);
         } else if (block.key != null) {

@@ -23,9 +23,6 @@ public interface ClientLane {
     /** As {@link Client#expectLog}. */
     boolean expectLog(LogId log);
 
-    /** As {@link Client#logId}. */
-    LogId logId();
-
     /** Returns the lane of a client that has the given number, from 0. */
     static ClientLane of(Client client, int lane) {
         return new ClientLane() {
@@ -42,11 +39,6 @@ public interface ClientLane {
             @Override
             public boolean expectLog(LogId log) {
                 return client.expectLog(log);
-            }
-
-            @Override
-            public LogId logId() {
-                return client.logId();
             }
         };
     }

@@ -160,7 +160,7 @@ public final class SubmissionMachine {
         inputNanos = nowNanos;
         switch (output) {
             case ClientOutput.Decided decided -> calls.onOutcome(decided.firstSerial(), decided.count(),
-                    new ValueOutcome.Decided(client.logId(), decided.instance(), decided.firstIndex()));
+                    new ValueOutcome.Decided(decided.log(), decided.instance(), decided.firstIndex()));
             case ClientOutput.Refused refused ->
                     calls.onOutcome(refused.firstSerial(), refused.count(), new ValueOutcome.Refused(refused.reason()));
             case ClientOutput.Unknown unknown -> calls.onOutcome(unknown.firstSerial(), unknown.count(),

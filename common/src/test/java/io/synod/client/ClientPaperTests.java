@@ -2,8 +2,10 @@ package io.synod.client;
 
 import static io.synod.client.ScriptedCluster.MILLIS;
 import static io.synod.client.ScriptedCluster.SETTINGS;
+import static io.synod.client.ScriptedCluster.LOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.client.OutstandingValues.Place;
 import io.synod.client.ScriptedCluster.Sent;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
@@ -97,7 +99,7 @@ class ClientPaperTests {
         outstanding.take(List.of(bytes(1_000)), null, 1_000, 0);
         Block block = outstanding.seal(new SessionId(1, 0), 10, 10_000);
         block.onSent(1, 0);
-        assertThat(outstanding.deliver(1, 1, new OutstandingValues.Place(new SessionId(1, 0), 2, 0, null), 0,
+        assertThat(outstanding.deliver(1, 1, new Place(LOG, new SessionId(1, 0), 2, 0, null), 0,
                 new Effects()))
                 .isTrue();
         assertThat(block.entries.isEmpty()).isTrue();
@@ -152,7 +154,7 @@ class ClientPaperTests {
         Sent sent = cluster.takeOne();
         assertThat(cluster.outputs).isEmpty();
         cluster.decide(sent);
-        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 1, 2, 2, 0, 0));
+        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 1, 2, LOG, 2, 0, 0));
     }
 
     @Test
@@ -164,7 +166,8 @@ class ClientPaperTests {
         cluster.decide(sent.get(0), sent.get(1));
         assertThat(cluster.outputs)
                 .containsExactly(
-                        new ClientOutput.Decided(0, 1, 1, 2, 0, MILLIS), new ClientOutput.Decided(0, 2, 2, 2, 1, 0));
+                        new ClientOutput.Decided(0, 1, 1, LOG, 2, 0, MILLIS),
+                        new ClientOutput.Decided(0, 2, 2, LOG, 2, 1, 0));
     }
 
     @Test
@@ -183,10 +186,10 @@ class ClientPaperTests {
         Effects effects = new Effects();
         outstanding.take(List.of(bytes(1), bytes(1), bytes(1)), null, 3, 0);
         outstanding.seal(new SessionId(1, 0), 3, 10_000);
-        assertThat(outstanding.deliver(1, 2, new OutstandingValues.Place(new SessionId(1, 0), 2, 0, null), 0, effects))
+        assertThat(outstanding.deliver(1, 2, new Place(LOG, new SessionId(1, 0), 2, 0, null), 0, effects))
                 .isTrue();
         assertThat(counters.snapshot(0).repeated()).isZero();
-        assertThat(outstanding.deliver(1, 2, new OutstandingValues.Place(new SessionId(1, 0), 3, 0, null), 0, effects))
+        assertThat(outstanding.deliver(1, 2, new Place(LOG, new SessionId(1, 0), 3, 0, null), 0, effects))
                 .isFalse();
         assertThat(counters.snapshot(0).repeated()).isEqualTo(2);
     }

@@ -1,6 +1,7 @@
 package io.synod.client;
 
 import static io.synod.client.ScriptedCluster.SETTINGS;
+import static io.synod.client.ScriptedCluster.LOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.ScriptedCluster.KeyAsked;
@@ -49,8 +50,22 @@ class KeyedValueTests {
         assertThat(asked.locate().instance()).isEqualTo(cluster.instance());
         assertThat(cluster.outputs).isEmpty();
         cluster.locate(asked, 1, 4, "a");
-        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 1, 1, 1, 4, 0));
+        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 1, 1, LOG, 1, 4, 0));
         assertThat(cluster.client.view(cluster.nowNanos()).counts().decided()).isEqualTo(1);
+    }
+
+    @Test
+    void anOutcomeThatHasWaitedBehindAKeyNamesTheLogThatDeliveredItsValue() {
+        submitAndDecide("k", "a");
+        cluster.submit("b");
+        cluster.decide(cluster.takeOne());
+
+        cluster.beginOtherLog();
+        cluster.pass(3_000);
+
+        assertThat(cluster.client.logId()).isNotEqualTo(LOG);
+        assertThat(cluster.outputs).filteredOn(ClientOutput.Decided.class::isInstance).singleElement()
+                .isInstanceOfSatisfying(ClientOutput.Decided.class, late -> assertThat(late.log()).isEqualTo(LOG));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.synod.client;
 
 import static io.synod.client.ScriptedCluster.MILLIS;
 import static io.synod.client.ScriptedCluster.SETTINGS;
+import static io.synod.client.ScriptedCluster.LOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.ScriptedCluster.Asked;
@@ -31,7 +32,7 @@ class LocatorTests {
         assertThat(asked.locate().number()).isEqualTo(1);
         assertThat(asked.locate().instance()).isEqualTo(cluster.instance());
         cluster.locate(asked, 3);
-        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 1, 2, cluster.instance(), 3, 0));
+        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 1, 2, LOG, cluster.instance(), 3, 0));
         cluster.pass(1_000);
         assertThat(cluster.takeAsked()).isEmpty();
     }
@@ -58,8 +59,8 @@ class LocatorTests {
         narrow.locate(asked, 7);
         assertThat(narrow.outputs)
                 .containsExactly(
-                        new ClientOutput.Decided(0, 3, 1, narrow.instance(), 7, 0),
-                        new ClientOutput.Decided(0, 4, 1, narrow.instance(), 8, 0));
+                        new ClientOutput.Decided(0, 3, 1, LOG, narrow.instance(), 7, 0),
+                        new ClientOutput.Decided(0, 4, 1, LOG, narrow.instance(), 8, 0));
     }
 
     @Test

@@ -130,7 +130,8 @@ class SubmissionMachineTests {
 
     private void give(long serial, ValueOutcome outcome) {
         machine.onOutput(switch (outcome) {
-            case ValueOutcome.Decided at -> new ClientOutput.Decided(0, serial, 1, at.instance(), at.index(), 0);
+            case ValueOutcome.Decided at ->
+                    new ClientOutput.Decided(0, serial, 1, at.log(), at.instance(), at.index(), 0);
             case ValueOutcome.Refused refused -> new ClientOutput.Refused(0, serial, 1, refused.reason());
             case ValueOutcome.Unknown in -> new ClientOutput.Unknown(0, serial, 1, in.session(), in.number());
             case ValueOutcome.NodeFailed _ -> throw new AssertionError("a client has no such output");
@@ -175,7 +176,7 @@ class SubmissionMachineTests {
         machine.submit("c", List.of(KEY), null, nowNanos);
         machine.flush(nowNanos);
         give(3, DECIDED);
-        machine.onOutput(new ClientOutput.Decided(0, 1, 2, 9, 1, 0), nowNanos);
+        machine.onOutput(new ClientOutput.Decided(0, 1, 2, LogId.UNKNOWN, 9, 1, 0), nowNanos);
         give(4, DECIDED);
         assertThat(effects()).containsExactly(new AppendEnded("b", HELD), new ValuesEnded("a", 0, 2, DECIDED),
                 new ValuesEnded("c", 0, 1, DECIDED));

@@ -135,8 +135,8 @@ class SubmissionsTests {
         submissions.submit(values("d", "e"), null, (first, count, outcome) -> told.add(
                 "de " + first + "+" + count + " " + outcome));
         loop.call((_, _) -> {
-            submissions.accept(new ClientOutput.Decided(0, 1, 2, 42, 7, 0));
-            submissions.accept(new ClientOutput.Decided(0, 3, 2, 43, 0, 0));
+            submissions.accept(new ClientOutput.Decided(0, 1, 2, LogId.UNKNOWN, 42, 7, 0));
+            submissions.accept(new ClientOutput.Decided(0, 3, 2, LogId.UNKNOWN, 43, 0, 0));
             submissions.accept(new ClientOutput.Unknown(0, 5, 1, new SessionId(5, 1), 12));
             return 0;
         }).get(10, TimeUnit.SECONDS);
@@ -154,7 +154,7 @@ class SubmissionsTests {
         submissions.submit(values("a", "x".repeat(ProtocolLimits.VALUE_BYTES_USUAL + 1), "b"), null,
                 (first, count, outcome) -> told.add(first + "+" + count + " " + outcome));
         loop.call((_, _) -> {
-            submissions.accept(new ClientOutput.Decided(0, 1, 2, 42, 7, 0));
+            submissions.accept(new ClientOutput.Decided(0, 1, 2, LogId.UNKNOWN, 42, 7, 0));
             return 0;
         }).get(10, TimeUnit.SECONDS);
         assertThat(told).containsExactly(
@@ -209,7 +209,7 @@ class SubmissionsTests {
     private void decide(int... serials) throws Exception {
         loop.call((_, _) -> {
             for (int serial : serials) {
-                submissions.accept(new ClientOutput.Decided(0, serial, 1, serial, 0, 0));
+                submissions.accept(new ClientOutput.Decided(0, serial, 1, LogId.UNKNOWN, serial, 0, 0));
             }
             return 0;
         }).get();

@@ -68,11 +68,6 @@ final class WatchedLane implements ClientLane {
         return lane.expectLog(log);
     }
 
-    @Override
-    public LogId logId() {
-        return lane.logId();
-    }
-
     /** Takes an output of this lane. */
     void output(ClientOutput output) {
         switch (output) {
