@@ -153,6 +153,13 @@ public final class Learner implements Role {
         noteWhetherMember(memberships, effects);
     }
 
+    @Override
+    public void onLogEnded(LogId ended, Effects effects) {
+        if (hasDelivered() && ended.equals(logId())) {
+            decisions.stopForOtherLog(effects);
+        }
+    }
+
     private boolean hasDelivered() {
         return delivery.state().position() > 0;
     }

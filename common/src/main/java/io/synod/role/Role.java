@@ -55,6 +55,9 @@ public interface Role {
         return LogId.UNKNOWN;
     }
 
+    /** The node has left a log that an acceptor of a later log says has ended (rule R2). */
+    default void onLogEnded(LogId ended, Effects effects) {}
+
     /**
      * Called when the store begins to lag too far behind the writes, and again when it has caught up. The call comes at
      * the end of a round of the event loop. While the store lags, a role refuses requests that would cause more writes.

@@ -16,6 +16,7 @@ import io.synod.role.Sender;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -224,13 +225,18 @@ public final class Node {
         if (other == null) {
             return;
         }
+        LogId former = memberships.logId();
+        boolean hasEnded = logs.hasEnded(former, memberships);
         if (!storedLog().isKnown()) {
             adopt(other, nowNanos);
+            if (hasEnded) {
+                Arrays.stream(roles).forEach(role -> role.onLogEnded(former, effects));
+            }
             guard.forEachConfigured(Peer::resetLink);
             // Peers answer with the memberships of the new log, in case this node does not know them yet.
             guard.forEachConfigured(this::tellMemberships);
-        } else if (logs.hasEnded(memberships.logId(), memberships)) {
-            throw IncompatibleNodeException.ofEndedLog(memberships.logId(), other);
+        } else if (hasEnded) {
+            throw IncompatibleNodeException.ofEndedLog(former, other);
         }
     }
 

@@ -506,9 +506,9 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         network.cut(from.index(), to.index(), events.nowNanos() + nanos);
     }
 
-    /** Stops all hosts but the survivors, and begins another log from the learners' stores. */
-    void recover(List<Host> survivors) {
-        if (!recoveries.recover(_ -> false, survivors::contains)) {
+    /** Stops all hosts but the survivors, and begins another log from the learners' stores without some members. */
+    void recover(List<Host> survivors, Host... lost) {
+        if (!recoveries.recover(List.of(lost)::contains, survivors::contains)) {
             throw new IllegalStateException("no learner has any of the log");
         }
     }

@@ -68,6 +68,11 @@ final class WatchedRole implements Role {
     }
 
     @Override
+    public void onLogEnded(LogId ended, Effects effects) {
+        role.onLogEnded(ended, effects);
+    }
+
+    @Override
     public void useLinks(Links links) {
         role.useLinks(links);
     }

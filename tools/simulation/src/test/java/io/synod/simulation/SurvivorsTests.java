@@ -100,6 +100,23 @@ class SurvivorsTests {
     }
 
     @Test
+    void aLearnerThatHungDuringTwoRecoveriesStopsAlthoughOnlyOneOfItsAcceptorsIsLeft() {
+        DirectedRun run = start(Levels.BOUND, new Roles() {});
+        List<Host> learner = List.of(run.host("learner-1"));
+        run.pause(learner.getFirst(), 20 * SECOND);
+        run.cut(run.without(learner), learner, 20 * SECOND);
+        for (int recovery = 0; recovery < 2; recovery++) {
+            run.cluster.recover(learner, learner.getFirst(), run.host("acceptor-1"), run.host("acceptor-2"));
+            run.run(5 * SECOND);
+            assertThat(writes(run)).isTrue();
+        }
+
+        run.run(10 * SECOND);
+
+        assertThat(run.cluster.checker().isStopped(1)).isTrue();
+    }
+
+    @Test
     void r2SurvivorsThatFollowOnlyASuccessorAreStranded() {
         assertThat(survivorsWrite(Levels.LINKS, NodeMutants.followsOnlyItsSuccessor())).isFalse();
     }
