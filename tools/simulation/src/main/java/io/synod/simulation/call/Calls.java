@@ -6,6 +6,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.simulation.check.RunFailure;
+import io.synod.simulation.random.SeededRandom;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.EncodedAppend;
 import io.synod.submission.LearnerAnswer;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Calls {
 
+    private static final double ROOM_WAIT_SHARE = 0.03;
+    private static final long ROOM_WAIT_NANOS_MAX = 8_000_000_000L;
+
     /** The caller of an append. */
     private record Appending(Consumer<AppendOutcome> outcome) {}
 
@@ -37,12 +41,14 @@ public final class Calls {
     private final WatchedLane lane;
     private final SubmissionMachine machine;
     private final LearnerDesk learners;
+    private final SeededRandom random;
     private final ArrayDeque<LongConsumer> arrivals = new ArrayDeque<>();
     /** How many values without keys were submitted, and how many of them up to the last decided one. */
     private long withoutKey;
     private long decidedThrough;
 
-    Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerDesk learners) {
+    Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerDesk learners, SeededRandom random) {
+        this.random = random;
         this.host = host;
         this.lane = lane;
         this.machine = machine;
@@ -79,8 +85,18 @@ public final class Calls {
     /** As {@link Submissions#submit(AtomicAppend, Bytes, LogId, Consumer)}. */
     public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome) {
         EncodedAppend encoded = EncodedAppend.of(append, key, log);
-        clear(encoded, valid -> queue(nowNanos -> machine.append(new Appending(outcome), encoded.in(valid), nowNanos)),
+        clear(encoded, valid -> afterRoom(
+                () -> queue(nowNanos -> machine.append(new Appending(outcome), encoded.in(valid), nowNanos))),
                 outcome::accept);
+    }
+
+    /** A caller may have to wait for {@linkplain Submissions.Room room} between its clearance and its append. */
+    private void afterRoom(Runnable append) {
+        if (random.chance(ROOM_WAIT_SHARE)) {
+            host.after(random.between(1, ROOM_WAIT_NANOS_MAX), append);
+        } else {
+            append.run();
+        }
     }
 
     /** As {@link Submissions#requireStreams}. */

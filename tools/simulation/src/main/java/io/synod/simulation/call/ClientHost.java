@@ -102,7 +102,7 @@ public final class ClientHost {
             lanes.add(new Calls(this, lane,
                     shared.machines.submissions(lane, shared.deadlineNanos, this::presentLog,
                             () -> learners().stream().map(shared.learners::named).toList(), random),
-                    shared.learners));
+                    shared.learners, random));
         }
         applications.forEach(Application::started);
     }
