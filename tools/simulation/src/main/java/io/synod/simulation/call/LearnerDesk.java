@@ -79,8 +79,9 @@ public final class LearnerDesk implements ClusterListener {
         http.<Answer<T>>callHeld(from, learner, TIMEOUT_NANOS, (service, reply) -> {
             Runnable serve = () -> reply.accept(answer(service, request));
             if (needsPresent.test(service)) {
-                service.host().execute((_, _) -> waiting.computeIfAbsent(service.host().index(), _ -> new ArrayDeque<>())
-                        .add(new Waiting(service.learner().askReadPoint(), serve)));
+                service.host()
+                        .execute((_, _) -> waiting.computeIfAbsent(service.host().index(), _ -> new ArrayDeque<>())
+                                .add(new Waiting(service.learner().askReadPoint(), serve)));
             } else {
                 serve.run();
             }

@@ -1,9 +1,9 @@
 package io.synod.simulation.call;
 
+import io.synod.client.Client;
 import io.synod.learner.Delivered;
 import io.synod.learner.Learner;
 import io.synod.learner.Run;
-import io.synod.client.Client;
 import io.synod.model.History;
 import io.synod.model.Place;
 import io.synod.model.Read;
@@ -57,7 +57,8 @@ public final class LogWitness implements ClusterListener {
             return;
         }
         Read read = followed != null && instance == followed.next ? followed.read
-                : history.read("a follower of all learners", Selection.ALL).from(log.toString(), new Place(instance, 0));
+                : history.read("a follower of all learners", Selection.ALL).from(log.toString(),
+                        new Place(instance, 0));
         for (Run run : delivered.runs()) {
             int index = run.firstIndex();
             for (Bytes value : run.values()) {

@@ -114,8 +114,8 @@ public final class Writes implements ClusterListener {
     private static void end(WriteCall call, AppendOutcome outcome) {
         switch (outcome) {
             case AppendOutcome.Submitted submitted -> end(call, submitted.outcome());
-            case AppendOutcome.Conflicting conflicting
-                    when conflicting.conflicts().stream().anyMatch(conflict -> !conflict.isOfConsumer()) ->
+            case AppendOutcome.Conflicting conflicting when conflicting.conflicts().stream()
+                    .anyMatch(conflict -> !conflict.isOfConsumer()) ->
                     call.conflicted();
             case AppendOutcome.Conflicting _, AppendOutcome.Impossible _ -> call.refused();
         }
