@@ -33,6 +33,7 @@ final class CopyWatch {
     private @Nullable Failure unfit;
     private @Nullable Notice proposal;
     private boolean asksPresent;
+    private long askedNanos;
 
     /** Acceptors have said where this log ends. It is unknown while a question is open. */
     private LogId presentLog = LogId.UNKNOWN;
@@ -90,8 +91,9 @@ final class CopyWatch {
     }
 
     void tick(long now) {
-        if (!asksPresent || awaitsEndOfOtherLog()) {
+        if (!asksPresent || awaitsEndOfOtherLog() && now - askedNanos >= AGAIN_NANOS) {
             asksPresent = true;
+            askedNanos = now;
             presentLog = LogId.UNKNOWN;
             parts.emit(new CopyEffect.AskPresent());
         }

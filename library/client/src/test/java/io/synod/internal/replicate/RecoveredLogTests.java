@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +39,11 @@ class RecoveredLogTests {
 
     private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new Silent()).machine().copy();
     private final CopyMachine machine =
-            new CopyMachine("bell", 1, copy, 1_000, () -> 0, new SplittableRandom(1), StateAccess.DIRECT);
+            new CopyMachine("bell", 1, copy, 1_000, () -> this.nanos, new SplittableRandom(1), StateAccess.DIRECT);
     private final CopyCalls calls = new CopyCalls(machine, () -> 0);
     private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+    private long nanos;
+    private int questions;
     private ReadPoint end = new ReadPoint(1, FORMER, 100);
 
     @BeforeEach
@@ -60,6 +63,7 @@ class RecoveredLogTests {
             if (effect instanceof CopyEffect.ForCalls forCalls) {
                 calls.carryOut(forCalls);
             } else if (effect instanceof CopyEffect.AskPresent) {
+                questions++;
                 machine.onPresent(end.logId(), end.instance());
             }
         }
@@ -111,8 +115,19 @@ class RecoveredLogTests {
 
     @Test
     void aCopyThatHasJustStartedBecomesReady() {
+        nanos += TimeUnit.SECONDS.toNanos(1);
         recover();
         tick();
         assertThat(machine.isReady()).isTrue();
+    }
+
+    @Test
+    void aCopyThatStaysInTheFormerLogAsksForTheEndOnlyOnceASecond() {
+        machine.onPresent(RECOVERED, 60);
+        nanos += TimeUnit.SECONDS.toNanos(1);
+        end = new ReadPoint(2, RECOVERED, 60);
+        tick();
+        tick();
+        assertThat(questions).isEqualTo(2);
     }
 }
