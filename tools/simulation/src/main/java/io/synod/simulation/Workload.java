@@ -90,6 +90,8 @@ final class Workload implements ClusterListener {
         Applications.install(new Applications.Shared(options.applications(), options.load().deadlineNanos(), roles,
                 events, cluster.learnerStores().http(), cluster.checker(), checks, faults, trace), clients,
                 options.members().formingLevel() == Levels.OWN.highest(), random);
+        cluster.listen(new Outages(events, random.fork("outages"), options.applications().outageNanosMean(), cluster,
+                faults, trace));
     }
 
     /** The users of the clients, by id. */

@@ -154,7 +154,7 @@ final class CopyReader {
         failover.onFrame();
         log = page.log().isKnown() ? page.log() : log;
         for (ServedLog.Value value : page.values()) {
-            machine.onValue(log, value.instance(), value.index(), value.stamp(), 
+            machine.onValue(log, value.instance(), value.index(), value.stamp(),
                     ByteBuffer.wrap(value.bytes().toByteArray()));
             check.applied(process, log, value, machine.object());
         }
@@ -171,6 +171,9 @@ final class CopyReader {
             case GONE -> GONE;
             default -> LOST;
         };
+        if (code != LOST || failover.isLacking()) {
+            process.note("is refused by learner " + failover.choose(learners) + ": " + refusal.detail());
+        }
         failover.onEnded(new Disconnection(code, refusal.detail()), learners, next.toString(), process.nowNanos());
         return machine.onRead(failover.isLacking());
     }

@@ -51,7 +51,7 @@ final class ObjectCheck {
         }
         if (value.instance() > highest.getOrDefault(log, 0L)) {
             highest.put(log, value.instance());
-            followTime(LogEntry.Timestamp.millisOf(value.stamp()));
+            followTime(process, LogEntry.Timestamp.millisOf(value.stamp()));
         }
         if (copy.generation() >= 0) {
             State own = new State(process, copy.generation(), copy.outcomes(), copy.fingerprint());
@@ -64,7 +64,10 @@ final class ObjectCheck {
         }
     }
 
-    private void followTime(long next) {
+    private void followTime(SimulatedProcess process, long next) {
+        if (millis != 0 && !hasTime && next != LogEntry.Timestamp.NONE) {
+            process.note("finds that the log has a time again");
+        }
         hasTime = next != LogEntry.Timestamp.NONE;
         if (hasTime) {
             jumps += millis != 0 && next - millis > JUMP_MILLIS ? 1 : 0;

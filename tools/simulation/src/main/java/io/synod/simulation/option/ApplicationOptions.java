@@ -13,11 +13,12 @@ import java.util.Set;
  * @param closeShare how often, of 1, a process ends in good order and leaves a snapshot, instead of being killed
  * @param callNanosMean the mean pause between a caller's calls
  * @param secondVersionNanos from when on new processes have the register's second version; 0 for never
+ * @param outageNanosMean the mean time between outages, in which the log may lose its time; 0 for no outages
  */
 public record ApplicationOptions(int registerPrograms, int lockPrograms, long processNanosMean, double closeShare,
-        long callNanosMean, long secondVersionNanos) {
+        long callNanosMean, long secondVersionNanos, long outageNanosMean) {
 
-    public static final ApplicationOptions NONE = new ApplicationOptions(0, 0, 0, 0, 0, 0);
+    public static final ApplicationOptions NONE = new ApplicationOptions(0, 0, 0, 0, 0, 0, 0);
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -31,8 +32,9 @@ public record ApplicationOptions(int registerPrograms, int lockPrograms, long pr
             return NONE;
         }
         return new ApplicationOptions(random.between(1, 3), random.between(2, 3),
-                random.logBetween(2 * SECOND, 20 * SECOND), random.pick(0.0, 0.3, 0.8),
+                random.logBetween(SECOND, 15 * SECOND), random.pick(0.0, 0.3, 0.8),
                 random.logBetween(SECOND / 5, 2 * SECOND),
-                random.nextBoolean() ? random.between(SECOND, 20 * SECOND) : 0);
+                random.nextBoolean() ? random.between(SECOND, 20 * SECOND) : 0,
+                random.chance(0.4) ? random.between(2 * SECOND, 6 * SECOND) : 0);
     }
 }
