@@ -526,6 +526,29 @@ class LogFormationTests {
     }
 
     @Test
+    void aStoreWithoutMembershipsKeepsWhatItsLogContinues() {
+        Continuation former = new Continuation(new LogId(0xF00D), 41);
+        Cluster cluster = new Cluster() {
+            @Override
+            Acceptor make(AcceptorSettings settings, AcceptorRecovery recovered) {
+                return super.make(settings.withContinuation(former), recovered);
+            }
+        };
+        for (int id = 0; id < 3; id++) {
+            cluster.startNew(id);
+        }
+        cluster.settle();
+        AcceptorRecovery recovered = cluster.disks[0].recovery();
+        assertThat(recovered.memberships()).isNull();
+        Effects effects = new Effects();
+
+        new Acceptor(AcceptorSettings.of(0, LAYOUT, Quorums.majority(3)).withContinuation(former), recovered,
+                new SplittableRandom(1)).onStart(0, effects);
+
+        assertThat(Objects.requireNonNull(effects.memberships()).continues()).isEqualTo(former.log());
+    }
+
+    @Test
     void acceptorsThatTakeOverDifferentlyFormNoLog() {
         Cluster cluster = new Cluster() {
             @Override
