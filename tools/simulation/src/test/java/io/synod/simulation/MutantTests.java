@@ -27,16 +27,19 @@ class MutantTests {
      * The seed that is tried first, for the mutants that the first seeds do not catch. If that seed no longer catches
      * its mutant, all other seeds are still tried, and the test prints the seed to enter here.
      */
-    private static final Map<String, Integer> LIKELY_SEEDS = Map.of(
-            "forgets its promise on restart", 8,
-            "excludes a learner that is alive", 7,
-            "checks only acceptors", 7,
-            "answers a co-located role before the commit", 10,
-            "counts votes of any ballot", 7,
-            "takes value bytes of a lower ballot", 14,
-            "forgets the keys of a snapshot", 9,
-            "takes over what it likes", 57,
-            "goes below the smaller quorum after a change", 55);
+    private static final Map<String, Integer> LIKELY_SEEDS = Map.ofEntries(
+            Map.entry("forgets its promise on restart", 8),
+            Map.entry("excludes a learner that is alive", 7),
+            Map.entry("checks only acceptors", 7),
+            Map.entry("answers a co-located role before the commit", 10),
+            Map.entry("counts votes of any ballot", 7),
+            Map.entry("takes value bytes of a lower ballot", 14),
+            Map.entry("forgets the keys of a snapshot", 9),
+            Map.entry("takes over what it likes", 57),
+            Map.entry("goes below the smaller quorum after a change", 55),
+            Map.entry("lets an append reach another log", 12),
+            Map.entry("trusts positions of another log", 26),
+            Map.entry("submits an unknown append again", 10));
 
     static Stream<Arguments> mutants() {
         return Stream.of(
@@ -109,9 +112,9 @@ class MutantTests {
                         SubmissionMutants.takesEveryFailedConditionForAConflict()),
                 mutant("moves a condition past what is gone", Mix.STREAMS, 100,
                         SubmissionMutants.movesAConditionPastWhatIsGone()),
-                mutant("lets an append reach another log", Mix.RECOVERIES, 100,
+                mutant("lets an append reach another log", Mix.RECOVERIES, 200,
                         SubmissionMutants.letsAnAppendReachAnotherLog()),
-                mutant("trusts positions of another log", Mix.RECOVERIES, 100,
+                mutant("trusts positions of another log", Mix.RECOVERIES, 200,
                         SubmissionMutants.trustsPositionsOfAnotherLog()),
                 mutant("skips a value after a failed condition", Mix.STREAMS, 50,
                         ConsumerMutants.skipsAValueAfterAFailedCondition()),
