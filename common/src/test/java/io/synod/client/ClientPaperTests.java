@@ -1,8 +1,8 @@
 package io.synod.client;
 
+import static io.synod.client.ScriptedCluster.LOG;
 import static io.synod.client.ScriptedCluster.MILLIS;
 import static io.synod.client.ScriptedCluster.SETTINGS;
-import static io.synod.client.ScriptedCluster.LOG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.OutstandingValues.Place;

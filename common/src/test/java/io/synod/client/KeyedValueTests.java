@@ -1,7 +1,7 @@
 package io.synod.client;
 
-import static io.synod.client.ScriptedCluster.SETTINGS;
 import static io.synod.client.ScriptedCluster.LOG;
+import static io.synod.client.ScriptedCluster.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.ScriptedCluster.KeyAsked;

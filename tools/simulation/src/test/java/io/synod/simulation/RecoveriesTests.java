@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random runs in which new logs begin while hosts of the former logs keep running or hang. */
-public class RecoveriesTests {
+class RecoveriesTests {
 
     private static final int RUNS = Seeds.shareOf(100);
     private static final int MUTANT_RUNS_MAX = 500;
@@ -51,7 +51,7 @@ public class RecoveriesTests {
     }
 
     /** The acceptors of a new log are not told the level of the log that they continue. */
-    public static Roles formsANewLogAtTheOldestLevel() {
+    private static Roles formsANewLogAtTheOldestLevel() {
         return new Roles() {
             @Override
             public Acceptor acceptor(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random) {
@@ -64,7 +64,7 @@ public class RecoveriesTests {
     static Stream<Arguments> mutants() {
         IntPredicate bound = level -> level >= Levels.BOUND;
         IntPredicate any = _ -> true;
-        return Stream.of(
+        Stream<Arguments> slow = Stream.of(
                 Arguments.of("acts on any log", bound, "a ballot of a former log",
                         NodeMutants.actsOnAnyLog()),
                 Arguments.of("accepts ballots of any log", bound.negate(), "a ballot of a former log",
@@ -73,8 +73,10 @@ public class RecoveriesTests {
                         NodeMutants.followsOnlyItsSuccessor()),
                 Arguments.of("follows only a majority", any, "stays with the former log",
                         NodeMutants.followsOnlyAMajority()),
-                Arguments.of("forms a new log at the oldest level", bound, "M17:", formsANewLogAtTheOldestLevel()),
                 Arguments.of("does not wait for the time", bound, "C2:", ProposerMutants.doesNotWaitForTheTime()));
+        Arguments quick =
+                Arguments.of("forms a new log at the oldest level", bound, "M17:", formsANewLogAtTheOldestLevel());
+        return Stream.concat(Stream.of(quick), Seeds.areAllRun() ? slow : Stream.empty());
     }
 
     /** A mutant may break several rules, and must be caught at the one that it is about. */
