@@ -75,9 +75,14 @@ public final class ApplicationServer {
             return answer.putPOJO("result", method.invoke(application, arguments));
         } catch (ReflectiveOperationException | RuntimeException e) {
             Throwable thrown = e instanceof InvocationTargetException ? e.getCause() : e;
-            return thrown instanceof CallFailure failure
-                    ? answer.put("failure", failure.kind().name()).put("message", failure.getMessage())
-                    : answer.put("failure", Outcome.Kind.WRONG.name()).put("message", String.valueOf(thrown));
+            CallFailure failure = thrown instanceof CallFailure told ? told
+                    : new CallFailure(Outcome.Kind.WRONG, String.valueOf(thrown));
+            if (failure.kind() == Outcome.Kind.WRONG) {
+                // The answer has only one line, so the stack trace goes into the log of this process.
+                System.getLogger(ApplicationServer.class.getName()).log(System.Logger.Level.ERROR,
+                        "No fault explains the failure of " + request, e);
+            }
+            return answer.put("failure", failure.kind().name()).put("message", failure.getMessage());
         }
     }
 }
