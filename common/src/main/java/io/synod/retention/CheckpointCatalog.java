@@ -136,7 +136,8 @@ public final class CheckpointCatalog<C> {
         }
         if (added.instance > delivered && ObjectLayout.isCheckpointOfObject(added.name)) {
             others.stream().filter(other -> isValid(other, added.log) && other.instance <= delivered
-                    && other.instance >= added.deletedBefore).reduce((_, later) -> later).ifPresent(dropped::remove);
+                    && other.instance >= added.deletedBefore).reduce((earlier, later) -> later)
+                    .ifPresent(dropped::remove);
         }
         next.removeAll(dropped);
         next.add(added);
