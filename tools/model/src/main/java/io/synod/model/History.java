@@ -151,7 +151,7 @@ public final class History {
 
     private void judge(Content content, Reconstruction known, Violations violations) {
         WriteJudge.judge(content, violations);
-        ConflictJudge.judge(content, logs, answers.writes, violations);
+        ConflictJudge.judge(content, known, logs, answers.writes, violations);
         ConsumerJudge.judge(content, known, violations);
         answers.reads.stream().filter(read -> read.log.equals(content.log.id))
                 .forEach(read -> ReadJudge.judge(read, content, violations));

@@ -150,6 +150,24 @@ class ValuePromisesTests {
     }
 
     @Test
+    void aWriteThatReadersRuleOutIsNoCauseOfAConflict() {
+        scene.submit("lost", "seat");
+        history.write("writer", Write.of(Value.of("a")).ifUnchanged("seat", Scene.at(1))).conflicted();
+        scene.submit("later").acknowledged(null, Scene.at(2));
+        assertThat(scene.broken()).isEmpty();
+        scene.readAll("L1", "", "later");
+        assertThat(scene.broken()).containsExactly(Promise.CONDITION);
+    }
+
+    @Test
+    void aRepeatedWriteDoesNotConflictWithItself() {
+        Write write = Write.of(Value.of("a", "seat")).ifUnchanged("seat", Scene.at(1)).withKey("k");
+        history.write("writer", write).acknowledged(null, Scene.at(1));
+        history.write("writer", write).conflicted();
+        assertThat(scene.broken()).containsExactly(Promise.CONDITION);
+    }
+
+    @Test
     void aFilteredReadReturnsExactlyItsStreams() {
         scene.submit("a", "seat-1");
         scene.submit("b", "row");
