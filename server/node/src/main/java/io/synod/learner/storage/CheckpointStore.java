@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * not at all ({@link CheckpointFiles}).
  *
  * <p>A checkpoint that a reader finds damaged is moved out of the directory and is no longer listed. So the learner
- * takes it from another learner, and no learner or retention waits for it.
+ * takes it from another learner, and no learner or retention waits for it. A damaged list of skipped commands stays
+ * and keeps failing, because a copy that finds no list would run the commands that the other copies skip.
  *
  * <p>Thread-safe.
  */
@@ -307,6 +308,12 @@ public final class CheckpointStore {
         try {
             CheckpointFiles.requireReadable(file);
         } catch (CheckpointFiles.DamagedException e) {
+            if (checkpoint.name().startsWith(ObjectLayout.SKIPS)) {
+                logger.error("No copy of an object can start from this learner: {}. Make sure that another learner has"
+                        + " the checkpoint '{}', move that file away, and restart this learner", e.getMessage(),
+                        checkpoint.name());
+                return;
+            }
             Path aside = Files.createDirectories(directory.resolveSibling(DAMAGED)).resolve(file.getFileName());
             StoreFiles.move(file, aside);
             catalog = catalog.without(checkpoint.name(), checkpoint.instance());

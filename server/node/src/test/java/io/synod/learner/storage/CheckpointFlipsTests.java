@@ -81,6 +81,22 @@ class CheckpointFlipsTests {
     }
 
     @Test
+    void aDamagedListOfSkippedCommandsIsNeverTakenForNoList(@TempDir Path directory) throws IOException {
+        CheckpointStore store = open(directory);
+        Checkpoint skips = store.put(ObjectLayout.SKIPS + "books", state(10), new ByteArrayInputStream(new byte[99]));
+        Path file = CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY)).getFirst();
+        StoreRig.flipBit(file, Files.size(file) - 30);
+
+        try (Logged logged = new Logged(CheckpointStore.class.getName())) {
+            assertThatThrownBy(() -> store.writeTo(skips, new ByteArrayOutputStream()))
+                    .hasMessage(file + " is damaged");
+            assertThat(logged.text()).contains(file + " is damaged", "move that file away");
+        }
+        assertThat(store.all()).containsExactly(skips);
+        assertThat(open(directory).all()).containsExactly(skips);
+    }
+
+    @Test
     void aCheckpointThatWasReplacedWhileAReaderHeldItsDescriptionIsNotDamaged(@TempDir Path directory)
             throws IOException {
         CheckpointStore store = open(directory);
