@@ -74,8 +74,7 @@ public final class EngineFiles {
         try (InputStream in = Files.newInputStream(file)) {
             for (long offset = 0;; offset += BLOCK_BYTES) {
                 ByteBuffer block = ByteBuffer.wrap(in.readNBytes(BLOCK_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
-                // A reused log has other headers, and RocksDB stops at its first bad record.
-                if (block.limit() < HEADER_BYTES || !isManifest && offset == 0 && !hasPlainType(block, 0)) {
+                if (block.limit() < HEADER_BYTES || !isManifest && offset == 0 && mayBeReused(block)) {
                     return;
                 }
                 int at = firstBadRecord(block);
@@ -84,6 +83,14 @@ public final class EngineFiles {
                 }
             }
         }
+    }
+
+    /**
+     * A reused log has other headers, and RocksDB stops at its first bad record. A log whose first page never reached
+     * the disk does not show which headers it has.
+     */
+    private static boolean mayBeReused(ByteBuffer firstBlock) {
+        return firstBlock.get(TYPE_AT) == 0 || !hasPlainType(firstBlock, 0);
     }
 
     /** Returns the offset of the first record that differs from its checksum; -1 if the block has none. */

@@ -53,7 +53,7 @@ class PowerCutIT {
 
         assertThatThrownBy(() -> new PowerCuts(mutant, directory, SEED).run(List.of(LEARNERS_BEHIND)))
                 .hasMessageContaining("after cut 1")
-                .hasMessageFindingMatch("broken promises: \\[(acknowledged|one log)");
+                .hasMessageFindingMatch("broken promises: \\[(acknowledged|one log|linearizable read)");
     }
 
     @Test

@@ -9,9 +9,11 @@ import io.synod.acceptor.AcceptorWrite;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.StoreUnusableException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -37,32 +39,30 @@ class AcceptorFlipsTests {
     private final AcceptorReplay written = new AcceptorReplay(StoreBench.STORAGE);
     private long instance;
     private Path killed;
-    /** The offset of the last commit in the log of writes. */
-    private long lastCommitAt;
+    private long commits;
 
-    /** Leaves a store that was killed with votes in several sorted files, and newer votes in its log of writes. */
+    /** Leaves a store that was killed with votes in two sorted files, and newer votes in its log of writes. */
     @BeforeEach
     void killAStore() throws IOException {
         Path live = directory.resolve("live");
-        try (StoreBench bench = StoreBench.open(live)) {
-            commit(bench, new AcceptorWrite.LogFormed(new LogId(7)));
-            vote(bench);
-        }
         AtomicReference<RocksTable> table = new AtomicReference<>();
         try (StoreBench bench = StoreBench.open(live, (path, identity) -> {
             table.set(RocksTable.open(path, identity));
             return Objects.requireNonNull(table.get());
         })) {
-            // The second flush makes RocksDB reuse the log that had the votes of the first.
+            commit(bench, new AcceptorWrite.LogFormed(new LogId(7)));
+            // The second flush makes RocksDB reuse the log that had the votes of the first. A third flush would start
+            // a compaction, which changes the files while they are copied.
             for (int flush = 0; flush < 2; flush++) {
                 vote(bench);
                 Objects.requireNonNull(table.get()).settle();
             }
             vote(bench);
-            lastCommitAt = Files.size(newestLog(live));
             commit(bench, new AcceptorWrite.Promised(new Ballot(9, 0, 1)));
             killed = BitFlips.copy(live, directory.resolve("killed"));
         }
+        // A restart would leave this file, but also one more sorted file.
+        Files.writeString(killed.resolve("store/reached"), "1\n");
     }
 
     private void vote(StoreBench bench) {
@@ -74,6 +74,7 @@ class AcceptorFlipsTests {
     private void commit(StoreBench bench, AcceptorWrite write) {
         assertThat(bench.commit(write)).startsWith("committed");
         written.apply(write);
+        commits++;
     }
 
     private static Path newestLog(Path store) throws IOException {
@@ -102,7 +103,7 @@ class AcceptorFlipsTests {
     /** RocksDB would forget a sorted file and its votes, and still find the last commit in its log of writes. */
     @Test
     void aDamagedRecordOfTheManifestIsNotTakenForItsTornEnd() throws IOException {
-        new BitFlips(killed, this::start).inLastHeaders(manifest(), 5);
+        new BitFlips(killed, this::start).inLastHeaders(manifest(), 4);
     }
 
     @Test
@@ -114,6 +115,22 @@ class AcceptorFlipsTests {
             try (StoreBench bench = StoreBench.open(torn)) {
                 assertThat(bench.recovered).isEqualTo(written.recovery());
             }
+        }
+    }
+
+    @Test
+    void aFirstCommitOfWhichOnlyTheLaterPagesReachedTheDiskIsNoDamage() throws IOException {
+        Path torn;
+        try (StoreBench bench = StoreBench.open(directory.resolve("live"))) {
+            assertThat(bench.commit(new AcceptorWrite.BatchAccepted(++instance, new Ballot(9, 0, 1),
+                    Bytes.wrap(new byte[100_000])))).startsWith("committed");
+            torn = BitFlips.copy(directory.resolve("live"), directory.resolve("torn"));
+        }
+        StoreBench.forgetSync(torn);
+        Files.write(newestLog(torn), new byte[4_096], StandardOpenOption.WRITE);
+
+        try (StoreBench bench = StoreBench.open(torn)) {
+            assertThat(bench.recovered).isEqualTo(written.recovery());
         }
     }
 
@@ -141,16 +158,24 @@ class AcceptorFlipsTests {
     @Test
     void afterAPowerCutOnlyAFlipInTheLastCommitLooksLikeATornTail() throws IOException {
         Path log = newestLog(killed);
-        long inLast = 8 * (Files.size(log) - 1);
+        long inLast = bitAfterMark(log, commits);
         new BitFlips(killed, this::start).at(log, inLast);
 
         StoreBench.forgetSync(killed);
-        new BitFlips(killed, this::start).at(log, 8 * (lastCommitAt - 1));
+        new BitFlips(killed, this::start).at(log, bitAfterMark(log, commits - 1));
         new BitFlips(killed, flip -> {
             try (StoreBench bench = StoreBench.open(flip.directory())) {
                 assertThat(bench.recovered.accepted()).isEqualTo(written.recovery().accepted());
                 assertThat(bench.recovered.promised()).isEqualTo(StoreBench.BALLOT);
             }
         }).at(log, inLast);
+    }
+
+    /** The length of a reused log does not tell where its commits are. */
+    private static long bitAfterMark(Path log, long commit) throws IOException {
+        String mark = new String(StoreBench.IDENTITY.tag().mark(commit), StandardCharsets.ISO_8859_1);
+        int at = Files.readString(log, StandardCharsets.ISO_8859_1).indexOf(mark);
+        assertThat(at).isPositive();
+        return 8L * (at + mark.length());
     }
 }
