@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.internal.read.SnapshotCalls;
 import io.synod.internal.replicate.SnapshotStore;
+import io.synod.lock.internal.LockTable;
+import io.synod.lock.internal.LocksInMemory;
+import io.synod.protocol.Levels;
+import io.synod.protocol.Quorums;
 import io.synod.simulation.option.ApplicationOptions;
+import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import java.util.ArrayList;
@@ -18,6 +23,24 @@ import org.junit.jupiter.api.Test;
 
 /** Random runs with replicated objects and locks, and the mutants of the library that those runs must catch. */
 class ApplicationTests {
+
+    /** An entry without a timestamp passes the object's last time off as the present. */
+    static final Roles TAKES_AN_OLD_TIME = new Roles() {
+        @Override
+        public LockTable lockTable(LocksInMemory.Listener listener, LocksInMemory.Clocks clocks) {
+            return new LocksInMemory(listener, new LocksInMemory.Clocks() {
+                @Override
+                public long untimedUntilMillis() {
+                    return 0;
+                }
+
+                @Override
+                public long nanoTime() {
+                    return clocks.nanoTime();
+                }
+            });
+        }
+    };
 
     static final Roles ASKS_ONE_LEARNER = new Roles() {
         @Override
@@ -34,6 +57,13 @@ class ApplicationTests {
 
     private static boolean hasTwoDisks(Options options) {
         return options.cluster().layout().learners() >= 2 && !options.cluster().learnerMemory();
+    }
+
+    /** The log has a time, and goes on without it while one of three acceptors is silent. */
+    private static boolean canLoseItsTime(Options options) {
+        ClusterOptions cluster = options.cluster();
+        return options.applications().outageNanosMean() > 0 && options.members().formingLevel() > Levels.OLDEST
+                && !cluster.layout().replicas() && cluster.quorums().equals(Quorums.majority(3));
     }
 
     /** Returns the message of the first failure, after making sure that the genuine library passes that run. */
@@ -69,5 +99,11 @@ class ApplicationTests {
     void aCopyThatAsksOnlyOneLearnerIsCaught() {
         assertThat(firstFailure(ASKS_ONE_LEARNER, runs(Mix.BROAD, ApplicationTests::hasTwoDisks).limit(100)))
                 .containsAnyOf("has a snapshot at instance", "the calls of applications");
+    }
+
+    @Test
+    void aLockTableThatTakesAnOldTimeForThePresentIsCaught() {
+        assertThat(firstFailure(TAKES_AN_OLD_TIME, runs(Mix.BROAD, ApplicationTests::canLoseItsTime).limit(100)))
+                .contains("still holds");
     }
 }
