@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * At random moments, silences an acceptor for seconds and restarts the proposers. If the other acceptors' clocks
- * disagree, the log has no time until that acceptor returns. Independent faults seldom meet in this way.
+ * disagree, the log has no time until that acceptor returns. Some clients are down meanwhile, so that their
+ * applications replay the commands without a time. Independent faults seldom meet in this way.
  */
 final class Outages implements ClusterListener {
 
@@ -63,6 +64,8 @@ final class Outages implements ClusterListener {
             silent.pause(events.nowNanos() + nanos);
             running.stream().filter(host -> host.type() == NodeType.PROPOSER)
                     .forEach(proposer -> victim.stop(proposer, random.between(SECOND / 100, SECOND / 2)));
+            running.stream().filter(host -> host.type() == NodeType.CLIENT && random.nextBoolean())
+                    .forEach(client -> victim.stop(client, nanos + random.between(-SECOND / 2, SECOND / 2)));
         }
         events.after(nanos, this::start);
     }
