@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 public final class SubmissionMachine {
 
-    private final ClientLane client;
     private final long deadlineNanos;
     private final Supplier<LogId> presentLog;
     private final ArrayDeque<SubmissionEffect> effects = new ArrayDeque<>();
@@ -55,7 +54,6 @@ public final class SubmissionMachine {
 
     SubmissionMachine(ClientLane client, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random, SubmissionRules rules) {
-        this.client = client;
         this.deadlineNanos = deadlineNanos;
         this.presentLog = presentLog;
         this.clearance = new Clearance(rules);

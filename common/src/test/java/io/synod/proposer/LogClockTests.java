@@ -79,7 +79,7 @@ class LogClockTests {
         nowMillis += TimeUnit.MINUTES.toMillis(5);
 
         for (int reading = 0; reading < 30; reading++) {
-            clock.onReading(reading % 3, TRUE_MILLIS + hungMillis + 10 * reading, Ids.below(3), nanos());
+            clock.onReading(reading % 3, TRUE_MILLIS + hungMillis + 10L * reading, Ids.below(3), nanos());
             assertThat(clock.millis(nanos())).isEqualTo(TRUE_MILLIS + nowMillis);
         }
         assertThat(errorAfter(0, 0, 0)).isZero();

@@ -89,7 +89,7 @@ public final class BitFlips {
                 Path file = ofKind.get(random.nextInt(ofKind.size()));
                 long bits = Math.max(1, Files.size(file)) * Byte.SIZE;
                 // Every other flip is near the end, where a file has its newest records or its own table of contents.
-                long span = flip % 2 == 0 ? bits : (long) Math.pow(bits, random.nextDouble());
+                long span = flip % 2 == 0 ? bits : (long) Math.pow((double) bits, random.nextDouble());
                 run(file, bits - 1 - random.nextLong(span));
             }
         }

@@ -34,7 +34,8 @@ final class LeftBehindLearner {
     void output(Output output) {
         switch (output) {
             case Delivered next -> {
-                checks.that(next.instance() == delivered + 1 && next.batch().equals(undelivered.get(next.instance())),
+                Bytes decided = undelivered.get(next.instance());
+                checks.that(next.instance() == delivered + 1 && decided != null && next.batch().equals(decided),
                         "R1", "learner %d of a former log delivers in instance %d what that log has not decided", id,
                         next.instance());
                 delivered++;
