@@ -73,7 +73,11 @@ public final class Writes implements ClusterListener {
                 : values.stream().map(value -> Bytes.ofUtf8(Objects.requireNonNull(value.write.key()))).toList();
         calls.submit(values.stream().map(Value::bytes).toList(), keys, (first, count, outcome) -> {
             for (int i = 0; i < count; i++) {
-                end(begun.get(first + i), outcome.further(i));
+                // A learner names only the last value of an instance under a key.
+                if (keys == null || !(outcome instanceof ValueOutcome.Refused)
+                        || !log.submitted().isReusedInOneInstance(keys.get(first + i))) {
+                    end(begun.get(first + i), outcome.further(i));
+                }
                 then.accept(outcome.further(i));
             }
         });

@@ -8,8 +8,10 @@ import io.synod.protocol.stream.Place;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -94,7 +96,8 @@ public final class SubmittedAppends {
     private final List<Attempt> attempts = new ArrayList<>();
     private final Map<Bytes, Attempt> byBytes = new HashMap<>();
     private final Map<Verdict, Long> told = new EnumMap<>(Verdict.class);
-    private final Map<Bytes, Integer> heldByKey = new HashMap<>();
+    private final Set<Bytes> takenKeys = new HashSet<>();
+    private final Set<Bytes> forgottenKeys = new HashSet<>();
     private long values;
 
     SubmittedAppends(Checks checks) {
@@ -121,9 +124,9 @@ public final class SubmittedAppends {
         return values;
     }
 
-    /** Whether several appends have held under a key, which the log had forgotten or lost in between. */
+    /** Whether an append was judged by its conditions under a key that the log had taken, and forgotten or lost. */
     public boolean isReused(Bytes key) {
-        return heldByKey.getOrDefault(key, 0) > 1;
+        return forgottenKeys.contains(key);
     }
 
     /** Notes that an append is handed to a client. */
@@ -143,9 +146,12 @@ public final class SubmittedAppends {
         attempt.turnInPresentLog = turn.instance;
         attempt.turns.add(turn);
         checks.that(!attempt.isRefused || turn.verdict != Verdict.HELD, "T7", "%s was refused before", attempt);
+        if ((turn.verdict == Verdict.HELD || turn.verdict.isConflict()) && takenKeys.contains(attempt.key)) {
+            forgottenKeys.add(attempt.key);
+        }
         if (turn.verdict == Verdict.HELD) {
             values += attempt.append.values().size();
-            heldByKey.merge(attempt.key, 1, Integer::sum);
+            takenKeys.add(attempt.key);
         }
     }
 

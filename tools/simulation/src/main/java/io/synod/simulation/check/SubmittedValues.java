@@ -147,6 +147,13 @@ public final class SubmittedValues {
         return known != null && known.delivered.size() > 1;
     }
 
+    /** Whether one instance has delivered several values under a key, and so has more keys than the log remembers. */
+    public boolean isReusedInOneInstance(Bytes key) {
+        Key known = keys.get(key);
+        return known != null
+                && known.delivered.stream().map(it -> it.at.instance()).distinct().count() < known.delivered.size();
+    }
+
     /**
      * Notes that a client has taken a value.
      *
