@@ -83,6 +83,8 @@ public final class EventLoop implements Runnable, CommitReports {
     private volatile boolean waiting;
     private volatile boolean stopRequested;
     private volatile @Nullable Throwable failure;
+    /** What a commit or a side task threw after the loop's other thread had taken over. */
+    private volatile @Nullable Throwable thrownAway;
     private final LoopOwnership ownership;
     private final SideTasks sideTasks;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -159,7 +161,7 @@ public final class EventLoop implements Runnable, CommitReports {
             node.start(roundNanos);
             drive(endRound());
         } catch (Throwable e) {
-            end(e);
+            fail(e);
         }
     }
 
@@ -181,13 +183,26 @@ public final class EventLoop implements Runnable, CommitReports {
                 }
             }
         } catch (Throwable e) {
-            // Whatever was thrown, no thread drives the node any more, and callers must be able to see that the loop
-            // has failed.
-            end(e);
+            fail(e);
+        }
+    }
+
+    /** Ends the loop, whatever was thrown. Only the thread that drives the node may do that, or two would use it. */
+    private void fail(Throwable thrown) {
+        if (ownership.isHere()) {
+            end(thrown);
+        } else {
+            thrownAway = thrown;
+            stop();
+            drive(false);
         }
     }
 
     private void stopNode() throws IOException {
+        if (thrownAway != null) {
+            end(thrownAway);
+            return;
+        }
         if (!node.isFailed()) {
             roundNanos = nanoClock.getAsLong();
             node.stop(roundNanos);
@@ -200,7 +215,7 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private void end(@Nullable Throwable cause) {
         if (isEnded()) {
-            return; // the loop's other thread has already recorded why the loop ended
+            return; // ending the loop has thrown, and the first cause is the one to report
         }
         failure = cause;
         state.set(cause == null ? State.STOPPED : State.FAILED);
