@@ -43,10 +43,12 @@ public final class ByteBudget {
      * request had to wait until it fits, small requests could starve it.
      */
     public void take(long bytes) throws InterruptedException {
-        if (taken.getAndAdd(bytes) < bytesMax || closed) {
-            return;
+        // The bytes are never counted on trial, because a give() during the trial would see no room and wake nobody.
+        for (long before = taken.get(); before < bytesMax || closed; before = taken.get()) {
+            if (taken.compareAndSet(before, before + bytes)) {
+                return;
+            }
         }
-        taken.addAndGet(-bytes);
         lock.lockInterruptibly();
         try {
             waiting.incrementAndGet();
