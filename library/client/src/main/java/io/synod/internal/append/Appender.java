@@ -47,6 +47,7 @@ public final class Appender implements AutoCloseable {
     private ValueGroup held = new ValueGroup();
     /** Is true until the held commands have been sent, so that no value overtakes them. */
     private volatile boolean holds;
+    private volatile boolean closed;
     private final ByteBudget budget = new ByteBudget(UNDER_WAY_BYTES);
     private volatile boolean hasOpenedSession;
     private final LongAdder decided = new LongAdder();
@@ -192,6 +193,10 @@ public final class Appender implements AutoCloseable {
             held.add(Bytes.wrap(value), null, outcome);
             holds = true;
         }
+        if (closed) {
+            // No next value will come, and the command needs its refusal.
+            submit(new ValueGroup());
+        }
     }
 
     /** Submits the held commands and a group whose room was taken, at once and without waiting. */
@@ -306,6 +311,7 @@ public final class Appender implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         submit(new ValueGroup());
         node.loop().beforeWaiting();
         node.close();

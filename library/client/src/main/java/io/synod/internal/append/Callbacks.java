@@ -53,16 +53,24 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         if (waiting.getAndIncrement() == 0) {
             starter.accept(this);
         }
-        if (ended) {
-            // Outcomes still come after the thread has ended.
-            runUpTo(Integer.MAX_VALUE);
-        }
+        runIfEnded();
     }
 
     @Override
     public void runHere() {
         if (!running.tryLock() || !runAndUnlock(waiting.get())) {
             wake();
+        }
+        runIfEnded();
+    }
+
+    /**
+     * Outcomes still come after the thread has ended, and then their callers run the tasks. A caller leaves its task to
+     * a thread that holds the lock, because each such thread comes here after it has unlocked.
+     */
+    private void runIfEnded() {
+        while (ended && !tasks.isEmpty() && running.tryLock()) {
+            var unused = runAndUnlock(Integer.MAX_VALUE);
         }
     }
 
@@ -76,11 +84,16 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         while (!closed || waiting.get() > 0) {
             running.lock();
             if (runAndUnlock(Integer.MAX_VALUE) && !closed) {
-                LockSupport.park(this);
+                awaitWake();
             }
         }
         ended = true;
-        runUpTo(Integer.MAX_VALUE);
+        runIfEnded();
+    }
+
+    /** The check of interleavings knows this method by its name, and lets only a wake-up end the wait. */
+    private void awaitWake() {
+        LockSupport.park(this);
     }
 
     /** Returns whether no task is left. */
@@ -97,7 +110,7 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         for (Runnable task = tasks.poll(); task != null; task = done < tasksMax ? tasks.poll() : null) {
             done++;
             runOne(task);
-            for (Runnable after = isThisThread() ? putOff.poll() : null; after != null; after = putOff.poll()) {
+            for (Runnable after = putOff.poll(); after != null; after = putOff.poll()) {
                 runOne(after);
             }
         }
