@@ -445,10 +445,11 @@ public final class DeliveredLog {
         }
     }
 
-    /** Wakes all waiting readers. A reader calls it after another thread took that reader out of the queue. */
+    /**
+     * Wakes all waiting readers. A reader calls it after the writer took that reader out of the queue. The others stay
+     * in the queue, or each of them would call it too, and two readers would wake each other without end.
+     */
     private void wakeAll() {
-        for (Thread reader = waiting.poll(); reader != null; reader = waiting.poll()) {
-            LockSupport.unpark(reader);
-        }
+        List.copyOf(waiting).forEach(LockSupport::unpark);
     }
 }

@@ -2,6 +2,7 @@ package io.synod.learner.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -16,11 +17,14 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +42,31 @@ class DeliveredLogTests {
                         .add(instance + ":" + index + " " + session + "#" + number + "=" + value.utf8()));
         values.add("next " + next);
         return values;
+    }
+
+    /** The check of interleavings cannot see this fault, because no thread hangs and no result is wrong. */
+    @Test
+    void readersOfALaterInstanceDoNotKeepWakingEachOther() throws InterruptedException {
+        DeliveredLog later = new DeliveredLog(1 << 8, 1L << 20);
+        List<Thread> readers = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            readers.add(Thread.ofPlatform().daemon().start(new FutureTask<>(() -> later.await(100, Long.MAX_VALUE))));
+        }
+        int instances = 10;
+        for (int instance = 1; instance <= instances; instance++) {
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(() -> readers.stream().anyMatch(one -> one.getState() == Thread.State.TIMED_WAITING));
+            later.append(Deliveries.of(instance, instance, "v"));
+        }
+
+        for (Thread reader : readers) {
+            assertThat(ManagementFactory.getThreadMXBean().getThreadInfo(reader.threadId()).getWaitedCount())
+                    .isLessThan(5L * instances);
+        }
+        later.close();
+        for (Thread reader : readers) {
+            reader.join();
+        }
     }
 
     @Test
