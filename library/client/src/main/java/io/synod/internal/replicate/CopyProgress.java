@@ -15,18 +15,20 @@ public final class CopyProgress {
 
     private record Waiting(LogId log, long instance, CompletableFuture<Long> reached) {}
 
+    /** An instance says nothing without its log, so the two change in one step. */
+    private record Applied(LogId log, long instance) {}
+
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(Comparator.comparingLong(Waiting::instance));
 
     /** The copy has gone on from these logs to another log. That log may never have their later instances. */
     private final Set<LogId> left = ConcurrentHashMap.newKeySet();
 
-    private volatile long applied;
-    private volatile LogId log = LogId.UNKNOWN;
+    private volatile Applied applied = new Applied(LogId.UNKNOWN, 0);
     private @Nullable RuntimeException failure;
 
     /** Returns the last instance of which every command was applied; 0 for none. */
     public long applied() {
-        return applied;
+        return applied.instance;
     }
 
     /**
@@ -34,13 +36,20 @@ public final class CopyProgress {
      * applied.
      */
     public LogId log() {
-        return log;
+        return applied.log;
+    }
+
+    /** Returns whether the copy has a log up to an instance now. A copy that has applied nothing is of every log. */
+    boolean has(LogId log, long instance) {
+        Applied now = applied;
+        return now.instance >= instance && (now.instance == 0 || now.log.equals(log));
     }
 
     /** Says that a log was applied up to an instance, which is 0 while the copy loads another state. */
     void reach(LogId of, long instance) {
-        List<Waiting> ofFormerLog = of.equals(log) ? List.of() : enter(of);
-        applied = instance;
+        Applied now = new Applied(of, instance);
+        List<Waiting> ofFormerLog = of.equals(log()) ? List.of() : enter(now);
+        applied = now;
         for (Waiting query : takeThrough(instance)) {
             query.reached().complete(instance);
         }
@@ -48,12 +57,12 @@ public final class CopyProgress {
     }
 
     /** Goes on to another log, and removes the queries that wait for an instance of the former log. */
-    private synchronized List<Waiting> enter(LogId next) {
-        if (log.isKnown()) {
-            left.add(log);
+    private synchronized List<Waiting> enter(Applied next) {
+        if (log().isKnown()) {
+            left.add(log());
         }
-        left.remove(next);
-        log = next;
+        left.remove(next.log);
+        applied = next;
         List<Waiting> taken = waiting.stream().filter(query -> hasLeft(query.log())).toList();
         waiting.removeAll(taken);
         return taken;
@@ -87,12 +96,12 @@ public final class CopyProgress {
                 reached.completeExceptionally(failure);
                 return reached;
             }
-            if (instance > applied && !hasLeft(of)) {
+            if (instance > applied() && !hasLeft(of)) {
                 waiting.add(new Waiting(of, instance, reached));
                 return reached;
             }
         }
-        reached.complete(applied);
+        reached.complete(applied());
         return reached;
     }
 

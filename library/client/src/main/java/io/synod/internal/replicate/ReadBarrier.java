@@ -48,10 +48,9 @@ public final class ReadBarrier {
 
     private CompletableFuture<Long> pass(long endNanos) {
         return points.get().thenCompose(point -> progress.reached(point.logId(), point.instance())
-                .thenCompose(applied -> applied >= point.instance()
-                        && (applied == 0 || point.logId().equals(progress.log()))
-                                ? CompletableFuture.completedFuture(applied)
-                                : passLater(point, endNanos)));
+                .thenCompose(applied -> progress.has(point.logId(), point.instance())
+                        ? CompletableFuture.completedFuture(applied)
+                        : passLater(point, endNanos)));
     }
 
     /** Either the copy or the client's learner has yet to follow into the new log, so acceptors are asked again. */
