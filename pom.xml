@@ -52,6 +52,7 @@
     <module>replica-service</module>
     <module>tools/model</module>
     <module>tools/simulation</module>
+    <module>tools/interleavings</module>
     <module>tools/torture</module>
     <module>deploy/distribution</module>
     <module>tools/benchmarks</module>
@@ -76,6 +77,7 @@
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
+    <lincheck.version>3.7</lincheck.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <rocksdb.version>11.8.1</rocksdb.version>

@@ -44,7 +44,7 @@ public final class ClientNode implements AutoCloseable {
     private final EventLoop loop;
     private final KeyFollower keys;
 
-    private ClientNode(List<OutputSink> sinks, Node node, EventLoop loop, KeyFollower keys) {
+    ClientNode(List<OutputSink> sinks, Node node, EventLoop loop, KeyFollower keys) {
         this.node = node;
         this.sinks = sinks;
         this.loop = loop;

@@ -3,6 +3,7 @@ package io.synod.submission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -58,6 +59,7 @@ public final class CallBatcher<V> {
     private final Supplier<CompletableFuture<V>> question;
     private final Runnable flush;
     private final Timeouts timeouts;
+    private final Executor newThread;
     /** Whether a thread waits for the outcome of its {@link #call} before it calls again. */
     private final boolean callersWait;
     private List<Command> commands = new ArrayList<>();
@@ -82,10 +84,17 @@ public final class CallBatcher<V> {
 
     private CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax,
             boolean callersWait) {
+        this(question, flush, new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax)), callersWait,
+                Thread::startVirtualThread);
+    }
+
+    CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, Timeouts timeouts, boolean callersWait,
+            Executor newThread) {
         this.callersWait = callersWait;
         this.flush = flush;
         this.question = question;
-        this.timeouts = new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax));
+        this.timeouts = timeouts;
+        this.newThread = newThread;
     }
 
     /**
@@ -130,7 +139,7 @@ public final class CallBatcher<V> {
     public void callSoon(Command command) {
         Turn gathering = add(command, false);
         if (gathering != null) {
-            Thread.startVirtualThread(() -> begin(gathering));
+            newThread.execute(() -> begin(gathering));
         }
     }
 
@@ -235,7 +244,7 @@ public final class CallBatcher<V> {
         if (!(hasLoneCaller && turn.isSent) && isAnyWaiting()) {
             // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on a new
             // thread, which is scheduled after those callers.
-            Thread.startVirtualThread(() -> turn.complete(null));
+            newThread.execute(() -> turn.complete(null));
         } else {
             turn.complete(null);
         }

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -36,6 +37,7 @@ public final class LogWatch implements AutoCloseable {
     private static final long BYTES_A_SCAN = 16L << 20;
 
     private final DeliveredLog log;
+    private final ThreadFactory threads;
     private final ReentrantLock lock = new ReentrantLock();
     /** The idle followers of all values, ordered by the instance that they wait for. The lock guards this queue. */
     private final PriorityQueue<Follower> waiting =
@@ -51,7 +53,12 @@ public final class LogWatch implements AutoCloseable {
     private volatile boolean closed;
 
     public LogWatch(DeliveredLog log) {
+        this(log, task -> Thread.ofVirtual().name("log-watch").unstarted(task));
+    }
+
+    LogWatch(DeliveredLog log, ThreadFactory threads) {
         this.log = log;
+        this.threads = threads;
     }
 
     /** A follower of the log. One thread waits on it, and any thread may call {@link #release}. */
@@ -191,7 +198,7 @@ public final class LogWatch implements AutoCloseable {
 
     private synchronized void startThread() {
         if (thread == null) {
-            Thread watcher = Thread.ofVirtual().name("log-watch").unstarted(this::run);
+            Thread watcher = threads.newThread(this::run);
             thread = watcher;
             watcher.start();
         }
