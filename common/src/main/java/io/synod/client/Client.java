@@ -76,7 +76,7 @@ public final class Client implements Role {
     private ClientLearner learner;
     private boolean learnerStarted;
     private LogId startedIn = LogId.UNKNOWN;
-    /** The logs for which appends were taken since the learner last ran. */
+    /** The logs for which appends or values of objects have waited since the learner last ran. */
     private final Set<LogId> expectedLogs = new LinkedHashSet<>();
     private long learnerRestartNanos = Long.MAX_VALUE;
     private boolean away;
@@ -196,9 +196,9 @@ public final class Client implements Role {
     }
 
     /**
-     * Says that the next append may reach only the given log, because its positions are valid there (rule T11). Returns
-     * false if the client is in another log; the append must then not be submitted. A client that has yet to find its
-     * log returns true, and refuses its waiting appends if it finds another one.
+     * Says that the next append, or the next value of a replicated object, may reach only the given log (rules T11,
+     * O4). Returns false if the client is in another log; it must then not be submitted. A client that has yet to find
+     * its log returns true, and refuses such waiting values if it finds another one.
      */
     public boolean expectLog(LogId log) {
         if (learnerStarted) {
@@ -427,7 +427,7 @@ public final class Client implements Role {
                 locator.useLog(started.logId());
                 expectedLogs.remove(started.logId());
                 if (!expectedLogs.isEmpty() || startedIn.isKnown() && !startedIn.equals(started.logId())) {
-                    lanes.forEach(lane -> lane.onOtherLog(effects));
+                    lanes.forEach(lane -> lane.onOtherLog(!expectedLogs.isEmpty(), effects));
                 }
                 expectedLogs.clear();
                 startedIn = started.logId();
@@ -508,6 +508,9 @@ public final class Client implements Role {
      * is started later, and skips the instances that are decided by then.
      */
     private void onLearnerStopped(long nowNanos, Effects effects) {
+        if (learnerStarted && lanes.stream().anyMatch(Lane::hasWaitingObjectValue)) {
+            expectedLogs.add(startedIn);
+        }
         learnerStarted = false;
         learnerRestartNanos = nowNanos + LEARNER_RESTART_NANOS;
         bySession.clear();

@@ -168,11 +168,17 @@ final class Lane {
     /**
      * Refuses the atomic appends that wait to be sent, because the client's learner has restarted in another log. No
      * session is open at that point, so every value without an outcome is still waiting to be sent.
+     *
+     * @param withObjects whether the values of replicated objects are refused too
      */
-    void onOtherLog(Effects effects) {
+    void onOtherLog(boolean withObjects, Effects effects) {
         if (outstanding.blocks().isEmpty()) {
-            outstanding.refuseWaitingAppends(effects);
+            outstanding.refuseForOtherLog(withObjects, effects);
         }
+    }
+
+    boolean hasWaitingObjectValue() {
+        return outstanding.hasWaitingObjectValue();
     }
 
     private void reset() {

@@ -377,15 +377,22 @@ final class OutstandingValues {
      * Refuses the atomic appends that wait to be sent, because the client has changed to another log. An append may
      * name positions of the former log, and the new log may not support streams (rules T11, T12). Outcomes must keep
      * their order, so all waiting values before the last append are refused too.
+     *
+     * @param withObjects whether the values of replicated objects are treated like appends (rule O4)
      */
-    void refuseWaitingAppends(Effects effects) {
+    void refuseForOtherLog(boolean withObjects, Effects effects) {
         long endSerial = 0;
         for (Submission submission : waiting) {
-            if (submission.key != null && AtomicAppend.read(submission.next()) != null) {
+            if (submission.key != null && AtomicAppend.read(submission.next()) != null
+                    || withObjects && submission.hasUnsealedObjectValue()) {
                 endSerial = submission.firstSerial + submission.count;
             }
         }
         refuseWaiting(endSerial, effects);
+    }
+
+    boolean hasWaitingObjectValue() {
+        return waiting.stream().anyMatch(Submission::hasUnsealedObjectValue);
     }
 
     private long oldestSerial() {

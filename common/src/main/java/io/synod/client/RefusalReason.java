@@ -19,8 +19,8 @@ public enum RefusalReason {
     MALFORMED,
     /**
      * The value was not sent before its deadline, because no session was open or the window was full. This reason is
-     * also used when the client changes to another log. The client then refuses the atomic appends that wait to be
-     * sent, and the values that wait ahead of those appends (rule T11).
+     * also used when the client changes to another log. The client then refuses the atomic appends and the values of
+     * replicated objects that were meant for the former log, and values that wait with them (rules T11, O4).
      */
     NOT_SENT,
     /**

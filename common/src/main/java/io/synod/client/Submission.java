@@ -1,6 +1,7 @@
 package io.synod.client;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.ObjectLayout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,11 @@ final class Submission {
         if (++sealed == count) {
             values = List.of();
         }
+    }
+
+    /** Returns whether a value that is not in a block yet belongs to a replicated object. */
+    boolean hasUnsealedObjectValue() {
+        return values.stream().skip(sealed).anyMatch(value -> ObjectLayout.isOfObject(value.buffer()));
     }
 
     boolean isSealed() {

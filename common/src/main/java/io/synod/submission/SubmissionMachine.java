@@ -2,6 +2,7 @@ package io.synod.submission;
 
 import io.synod.client.Client;
 import io.synod.client.ClientOutput;
+import io.synod.client.RefusalReason;
 import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 public final class SubmissionMachine {
 
+    private final ClientLane client;
     private final long deadlineNanos;
     private final Supplier<LogId> presentLog;
     private final ArrayDeque<SubmissionEffect> effects = new ArrayDeque<>();
@@ -54,6 +56,7 @@ public final class SubmissionMachine {
 
     SubmissionMachine(ClientLane client, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random, SubmissionRules rules) {
+        this.client = client;
         this.deadlineNanos = deadlineNanos;
         this.presentLog = presentLog;
         this.clearance = new Clearance(rules);
@@ -85,6 +88,23 @@ public final class SubmissionMachine {
         } else {
             calls.pass(caller, values, keys, nowNanos);
         }
+    }
+
+    /**
+     * Submits values like {@link #submit(Object, List, List, long)}, among which are values of replicated objects. All
+     * values are refused as not sent if the client is in another log than one of the named logs (rule O4).
+     *
+     * @param logs the logs of the copies that have issued the values
+     */
+    public void submit(Object caller, List<Bytes> values, @Nullable List<ValueKey> keys, List<LogId> logs,
+            long nowNanos) {
+        for (int i = 0; i < logs.size(); i++) {
+            if (!client.expectLog(logs.get(i))) {
+                onValuesEnded(caller, 0, values.size(), new ValueOutcome.Refused(RefusalReason.NOT_SENT));
+                return;
+            }
+        }
+        submit(caller, values, keys, nowNanos);
     }
 
     /** Passes the waiting values to the client. The host calls this method after the last call of each round. */

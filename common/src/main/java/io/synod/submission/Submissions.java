@@ -62,10 +62,11 @@ public final class Submissions implements OutputSink {
         void refuse(ValueOutcome.Refused why);
     }
 
-    private record ValuesCall(List<Bytes> values, @Nullable List<ValueKey> keys, Outcomes outcomes) implements Arrival {
+    private record ValuesCall(List<Bytes> values, @Nullable List<ValueKey> keys, List<LogId> logs, Outcomes outcomes)
+            implements Arrival {
         @Override
         public void handTo(SubmissionMachine machine, long nowNanos) {
-            machine.submit(outcomes, values, keys, nowNanos);
+            machine.submit(outcomes, values, keys, logs, nowNanos);
         }
 
         @Override
@@ -172,7 +173,12 @@ public final class Submissions implements OutputSink {
      * @param outcomes receives each value's outcome once
      */
     public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Outcomes outcomes) {
-        queue(new ValuesCall(values, keys == null ? null : keysOf(keys, values), outcomes));
+        submit(values, keys, List.of(), outcomes);
+    }
+
+    /** Submits values that are refused unless the client's log is each of the named logs (rule O4). */
+    public void submit(List<Bytes> values, @Nullable List<Bytes> keys, List<LogId> logs, Outcomes outcomes) {
+        queue(new ValuesCall(values, keys == null ? null : keysOf(keys, values), logs, outcomes));
     }
 
     private static List<ValueKey> keysOf(List<Bytes> keys, List<Bytes> values) {

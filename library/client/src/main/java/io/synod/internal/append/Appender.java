@@ -59,7 +59,7 @@ public final class Appender implements AutoCloseable {
         this.client = new Client(settings, ClientNode.newRandom());
         this.node = nodes.apply(client);
         this.submissions = new Submissions(client, node.loop(), settings.deadlineNanos(),
-                () -> node.node().memberships().logId(), learners);
+                this::presentLog, learners);
         this.callbacks = callbacks;
         this.deadlineNanos = settings.deadlineNanos();
         this.outcomes = forApplication ? this::callBack : Runnable::run;
@@ -97,11 +97,21 @@ public final class Appender implements AutoCloseable {
      * @param outcome is told the outcome once; it must neither wait nor throw
      */
     public void submit(Bytes value, @Nullable String key, Consumer<ValueOutcome> outcome) throws InterruptedException {
+        submit(value, key, LogId.UNKNOWN, outcome);
+    }
+
+    /** Does the same for a command of a replicated object, which may reach only the given log (rule O4). */
+    public void submitCommand(byte[] value, LogId log, Consumer<ValueOutcome> outcome) throws InterruptedException {
+        submit(Bytes.wrap(value), null, log, outcome);
+    }
+
+    private void submit(Bytes value, @Nullable String key, LogId log, Consumer<ValueOutcome> outcome)
+            throws InterruptedException {
         takeRoom(value.length());
         if (callbacks.isThisThread()) {
-            putOff(value, key, outcome);
+            putOff(value, key, log, outcome);
         } else {
-            submit(new ValueGroup().add(value, key, outcome));
+            submit(new ValueGroup().add(value, key, outcome).onlyIn(log));
         }
     }
 
@@ -114,17 +124,23 @@ public final class Appender implements AutoCloseable {
      */
     public void submit(List<Bytes> values, Submissions.Outcomes told) throws InterruptedException {
         budget.take(ValueGroup.roomOf(values));
-        send(values, null, told);
+        send(values, null, List.of(), told);
     }
 
     /**
      * Submits a small value of the library itself. It takes no room, and counts in no statistics.
      *
+     * @param log the only log that the value may reach; unknown for any log
      * @param outcome is told the outcome once, on the loop's thread or this one; it must neither wait nor throw
      */
-    public void submitAside(byte[] value, Consumer<ValueOutcome> outcome) {
-        ValueGroup group = new ValueGroup().add(Bytes.wrap(value), null, outcome);
-        submissions.submit(group.values(), group.keys(), group::tell);
+    public void submitAside(byte[] value, LogId log, Consumer<ValueOutcome> outcome) {
+        ValueGroup group = new ValueGroup().add(Bytes.wrap(value), null, outcome).onlyIn(log);
+        submissions.submit(group.values(), group.keys(), group.logs(), group::tell);
+    }
+
+    /** Returns the log that the client's node is in; unknown until the node has heard of one. */
+    public LogId presentLog() {
+        return node.node().memberships().logId();
     }
 
     /** Returns after how many nanoseconds a value without an outcome counts as unknown. */
@@ -183,14 +199,16 @@ public final class Appender implements AutoCloseable {
     /**
      * Waits for room, and holds a command back until any thread submits the next value. The command is sent ahead of
      * that value. An appender of values with keys must not use this method.
+     *
+     * @param log the only log that the command may reach
      */
-    public void hold(byte[] value, Consumer<ValueOutcome> outcome) throws InterruptedException {
+    public void hold(byte[] value, LogId log, Consumer<ValueOutcome> outcome) throws InterruptedException {
         takeRoom(value.length);
         if (callbacks.isThisThread()) {
             submitPutOff();
         }
         synchronized (this) {
-            held.add(Bytes.wrap(value), null, outcome);
+            held.add(Bytes.wrap(value), null, outcome).onlyIn(log);
             holds = true;
         }
         if (closed) {
@@ -215,26 +233,26 @@ public final class Appender implements AutoCloseable {
 
     private void send(ValueGroup group) {
         if (!group.isEmpty()) {
-            send(group.values(), group.keys(), group::tell);
+            send(group.values(), group.keys(), group.logs(), group::tell);
         }
     }
 
-    private void send(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes told) {
-        submissions.submit(values, keys, (first, count, outcome) -> {
+    private void send(List<Bytes> values, @Nullable List<Bytes> keys, List<LogId> logs, Submissions.Outcomes told) {
+        submissions.submit(values, keys, logs, (first, count, outcome) -> {
             budget.give(ValueGroup.roomOf(values.subList(first, first + count)));
             counterOf(outcome).add(count);
             outcomes.execute(() -> told.accept(first, count, outcome));
         });
     }
 
-    private void putOff(Bytes value, @Nullable String key, Consumer<ValueOutcome> outcome) {
+    private void putOff(Bytes value, @Nullable String key, LogId log, Consumer<ValueOutcome> outcome) {
         if (!putOff.takes(key)) {
             submitPutOff();
         }
         if (putOff.isEmpty()) {
             callbacks.putOff(this::submitPutOff);
         }
-        putOff.add(value, key, outcome);
+        putOff.add(value, key, outcome).onlyIn(log);
         // The next value may wait for room, so the values that are put off must not use up the budget.
         if (putOff.room() >= PUT_OFF_BYTES_MAX) {
             submitPutOff();

@@ -1,10 +1,12 @@
 package io.synod.internal.append;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ public final class ValueGroup {
     private final List<Bytes> values = new ArrayList<>();
     private final List<Bytes> keys = new ArrayList<>();
     private final List<Consumer<ValueOutcome>> receivers = new ArrayList<>();
+    private List<LogId> logs = List.of();
     private long room;
 
     /** Returns the room that a value of so many bytes takes while it is under way. */
@@ -51,11 +54,20 @@ public final class ValueGroup {
         return this;
     }
 
+    /** Says that a value of this group may reach only this log (rule O4). An unknown log demands nothing. */
+    public ValueGroup onlyIn(LogId log) {
+        if (log.isKnown() && !logs.contains(log)) {
+            logs = logs.isEmpty() ? List.of(log) : Stream.concat(logs.stream(), Stream.of(log)).toList();
+        }
+        return this;
+    }
+
     /** Adds the values of another group, which this group {@link #takes}. */
     ValueGroup addAll(ValueGroup other) {
         values.addAll(other.values);
         keys.addAll(other.keys);
         receivers.addAll(other.receivers);
+        other.logs.forEach(this::onlyIn);
         room += other.room;
         return this;
     }
@@ -72,6 +84,11 @@ public final class ValueGroup {
     @Nullable
     List<Bytes> keys() {
         return keys.isEmpty() ? null : keys;
+    }
+
+    /** Returns the logs that {@link #onlyIn} has named. */
+    List<LogId> logs() {
+        return logs;
     }
 
     /** Returns the room that all values take. */

@@ -5,13 +5,14 @@ import io.synod.submission.ByteBudget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps calls back, in their order, while a copy has not loaded its state and checked itself against the active
- * version. Thread-safe.
+ * version, and while the copy has yet to follow its client into another log. Thread-safe.
  */
 public final class CallGate {
 
@@ -22,15 +23,17 @@ public final class CallGate {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private final ByteBudget budget = new ByteBudget(WAITING_BYTES_MAX);
     private final LongSupplier nanoTime;
+    private final BooleanSupplier isInFormerLog;
     private volatile boolean isOpen;
     private @Nullable Failure ended;
 
-    CallGate(LongSupplier nanoTime) {
+    CallGate(LongSupplier nanoTime, BooleanSupplier isInFormerLog) {
         this.nanoTime = nanoTime;
+        this.isInFormerLog = isInFormerLog;
     }
 
     public boolean isOpen() {
-        return isOpen;
+        return isOpen && !isInFormerLog.getAsBoolean();
     }
 
     /**
@@ -44,7 +47,9 @@ public final class CallGate {
         Failure why;
         synchronized (this) {
             why = ended;
-            if (!isOpen && why == null) {
+            if (!isOpen() && why == null) {
+                // Later calls must not overtake this call when the copy reaches the client's log.
+                isOpen = false;
                 waiting.add(new Waiting(nanoTime.getAsLong(), bytes, go, fail));
                 return;
             }
@@ -57,8 +62,8 @@ public final class CallGate {
         }
     }
 
-    /** Lets the waiting calls go on, and all later ones. One thread opens and closes the gate. */
-    public void open() {
+    /** Lets the waiting calls go on, and all later ones, unless the copy is in a former log. */
+    void open() {
         for (Waiting next = nextOrOpen(); next != null; next = nextOrOpen()) {
             budget.give(next.bytes);
             next.go.run();
@@ -66,6 +71,9 @@ public final class CallGate {
     }
 
     private synchronized @Nullable Waiting nextOrOpen() {
+        if (isInFormerLog.getAsBoolean()) {
+            return null;
+        }
         isOpen = waiting.isEmpty() && ended == null;
         return waiting.poll();
     }

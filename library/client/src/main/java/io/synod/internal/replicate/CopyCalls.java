@@ -1,10 +1,12 @@
 package io.synod.internal.replicate;
 
+import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Holds the calls that wait at one copy: for the copy to be ready, for the copy to reach an instance, or for a result.
@@ -16,11 +18,48 @@ public final class CopyCalls {
     private final ConcurrentHashMap<Long, Call> calls = new ConcurrentHashMap<>();
     private final CopyProgress progress = new CopyProgress();
     private final CallGate gate;
+    private final Supplier<LogId> clientLog;
+    private final long deadlineNanos;
+    private final LongSupplier nanoTime;
 
-    /** @param nanoTime the clock of the machine */
-    public CopyCalls(CopyMachine machine, LongSupplier nanoTime) {
+    /**
+     * @param clientLog gives the log that the client's node is in, on any thread
+     * @param deadlineNanos how long a call waits for the copy to follow the client into another log
+     * @param nanoTime the clock of the machine
+     */
+    public CopyCalls(CopyMachine machine, Supplier<LogId> clientLog, long deadlineNanos, LongSupplier nanoTime) {
         this.machine = machine;
-        this.gate = new CallGate(nanoTime);
+        this.clientLog = clientLog;
+        this.deadlineNanos = deadlineNanos;
+        this.nanoTime = nanoTime;
+        this.gate = new CallGate(nanoTime, this::isInFormerLog);
+    }
+
+    /**
+     * Returns whether the client has gone on to a log that the copy has not reached. Waiting only spares a call its
+     * refusal: the client itself keeps a command from any log but the copy's (rule O4).
+     */
+    private boolean isInFormerLog() {
+        LogId ofClient = clientLog.get();
+        LogId ofCopy = progress.log();
+        return !ofClient.equals(ofCopy) && ofClient.isKnown() && ofCopy.isKnown() && !progress.hasLeft(ofClient);
+    }
+
+    /**
+     * Lets calls go on. While the copy is in a former log, it fails the calls whose deadline has passed instead. One
+     * thread calls this method, after each tick at which the machine is ready.
+     */
+    public void admit() {
+        gate.open();
+        if (isInFormerLog()) {
+            gate.failBefore(nanoTime.getAsLong() - deadlineNanos, notSent("this copy has the state of log "
+                    + progress.log() + ", and has not followed the cluster into log " + clientLog.get()
+                    + " before the deadline"));
+        }
+    }
+
+    private static Failure notSent(String why) {
+        return new Failure.Refused(RefusalReason.NOT_SENT, why + "; the call has not run");
     }
 
     public CopyProgress progress() {
@@ -80,6 +119,11 @@ public final class CopyCalls {
 
     private void reach(LogId log, long instance) {
         boolean isOtherLog = !log.equals(progress.log());
+        if (isOtherLog && progress.log().isKnown() && progress.applied() == 0) {
+            // The copy has dropped its state, so no learner has confirmed that the new log continues that state.
+            gate.failBefore(nanoTime.getAsLong(),
+                    notSent("this copy has replaced its state of log " + progress.log() + " by that of log " + log));
+        }
         progress.reach(log, instance);
         if (isOtherLog) {
             calls.forEach((number, call) -> {

@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.learner.ReadPoint;
+import io.synod.protocol.LogId;
 import io.synod.runtime.Threads;
 import io.synod.submission.ValueOutcome;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,7 +33,7 @@ final class CopyRunner {
 
     private final String name;
     private final CopyMachine machine;
-    private final Function<Notice, CompletableFuture<ValueOutcome.Decided>> notices;
+    private final BiFunction<Notice, LogId, CompletableFuture<ValueOutcome.Decided>> notices;
     private final Supplier<CompletableFuture<ReadPoint>> points;
     private final SnapshotStore snapshots;
     private final CopyLoop loop;
@@ -50,19 +52,20 @@ final class CopyRunner {
     /**
      * Makes a runner that is not started. The first parameters are those of {@link CopyMachine}.
      *
-     * @param notices appends a notice to the log
+     * @param notices appends a notice to the given log, and to no other
+     * @param clientLog gives the log that the client's node is in
      * @param points asks acceptors how far the log is
      * @param local the log that is read once the copy has caught up; null to read from learners only
      */
     CopyRunner(String name, long caller, ObjectCopy<?> copy, long deadlineNanos,
-            Function<Notice, CompletableFuture<ValueOutcome.Decided>> notices,
+            BiFunction<Notice, LogId, CompletableFuture<ValueOutcome.Decided>> notices, Supplier<LogId> clientLog,
             Supplier<CompletableFuture<ReadPoint>> points, @Nullable LocalLog local, Learners learners) {
         this.name = name;
         this.machine = new CopyMachine(name, caller, copy, deadlineNanos, System::nanoTime, new SplittableRandom(),
                 this::runOnState);
         this.notices = notices;
         this.points = points;
-        this.calls = new CopyCalls(machine, System::nanoTime);
+        this.calls = new CopyCalls(machine, clientLog, deadlineNanos, System::nanoTime);
         this.snapshots = new SnapshotStore(learners, name);
         this.listeners = new Listeners(name);
         this.loop = new CopyLoop(name, this, learners, local, snapshots);
@@ -176,7 +179,7 @@ final class CopyRunner {
             case CopyEffect.Event unused -> {}
             case CopyEffect.Wake unused -> wake();
             case CopyEffect.Submit(Notice notice) -> {
-                var unused = notices.apply(notice).whenComplete(
+                var unused = notices.apply(notice, calls.progress().log()).whenComplete(
                         (place, lost) -> tell(copy -> copy.onSubmitted(notice, lost == null ? place.instance() : 0)));
             }
             case CopyEffect.SkipEvents(String why) -> missed(why);
@@ -262,7 +265,7 @@ final class CopyRunner {
                 return copy.isReady();
             });
             if (isReady) {
-                calls.gate().open();
+                calls.admit();
             }
             LockSupport.parkNanos(this, CopyMachine.TICK_NANOS);
         }

@@ -2,6 +2,7 @@ package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
+import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -19,10 +20,14 @@ final class Notices {
         this.appender = appender;
     }
 
-    /** Returns the log and the instance that have the notice, or a {@link Failure}. */
-    CompletableFuture<ValueOutcome.Decided> submit(Notice notice) {
+    /**
+     * Returns the log and the instance that have the notice, or a {@link Failure}.
+     *
+     * @param log the only log that the notice may reach; unknown for any log
+     */
+    CompletableFuture<ValueOutcome.Decided> submit(Notice notice, LogId log) {
         CompletableFuture<ValueOutcome.Decided> place = new CompletableFuture<>();
-        appender.submitAside(entries.write(caller, notice), outcome -> {
+        appender.submitAside(entries.write(caller, notice), log, outcome -> {
             if (outcome instanceof ValueOutcome.Decided decided) {
                 place.complete(decided);
             } else {

@@ -4,6 +4,7 @@ import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.read.Learners;
+import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.ValueOutcome.Decided;
 import java.io.IOException;
@@ -98,7 +99,7 @@ public final class ObjectAdmin {
 
     private Decided submit(Notice notice) throws InterruptedException {
         try {
-            return notices.submit(notice).get();
+            return notices.submit(notice, LogId.UNKNOWN).get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Failure failure ? failure : new Failure(String.valueOf(e.getCause()), e);
         }

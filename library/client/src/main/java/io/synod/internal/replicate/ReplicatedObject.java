@@ -7,6 +7,7 @@ import io.synod.internal.append.ValueGroup;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.submission.CallBatcher;
 import java.lang.reflect.Method;
 import java.security.SecureRandom;
@@ -66,7 +67,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         this.layout = new MachineEntry(name);
         this.appender = appender;
         this.runner = new CopyRunner(name, caller, copy, appender.deadlineNanos(),
-                new Notices(name, caller, appender)::submit, local.readPoints()::ask, local, learners);
+                new Notices(name, caller, appender)::submit, appender::presentLog, local.readPoints()::ask, local,
+                learners);
         this.machine = runner.machine();
         this.calls = runner.calls();
         ReadBarrier barrier = new ReadBarrier(local.readPoints()::ask, calls.progress(), System::nanoTime,
@@ -134,6 +136,8 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     /** Submits a command at once or in its turn. */
     private void submit(Invocation call, Sending sending, Call waiting) {
         long number = numbers.getAndIncrement();
+        // The log is read now, because the copy may go on to another log while the command waits for its turn.
+        LogId log = calls.progress().log();
         byte[] entry;
         try {
             entry = layout.write(caller, number, machine.object().encode(call));
@@ -145,10 +149,10 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             if (sending == Sending.AWAITED) {
                 appender.submitAll();
                 appender.takeRoom(entry.length);
-                turns.call(ended -> submitInTurn(number, entry, waiting, ended));
+                turns.call(ended -> submitInTurn(number, entry, log, waiting, ended));
             } else if (sending == Sending.WITH_NEXT) {
                 calls.add(number, waiting);
-                appender.hold(entry, outcome -> calls.onOutcome(number, waiting, outcome));
+                appender.hold(entry, log, outcome -> calls.onOutcome(number, waiting, outcome));
                 lastWithNext = waiting;
                 // The command goes with the next turn at the latest, and counts as one of that turn's calls.
                 turns.callSoon(ended -> {
@@ -157,7 +161,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 requireOutcome(number, waiting);
             } else {
                 calls.add(number, waiting);
-                appender.submit(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome));
+                appender.submitCommand(entry, log, outcome -> calls.onOutcome(number, waiting, outcome));
                 requireOutcome(number, waiting);
             }
         } catch (InterruptedException e) {
@@ -166,7 +170,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
     }
 
-    private void submitInTurn(long number, byte[] entry, Call waiting, Runnable ended) {
+    private void submitInTurn(long number, byte[] entry, LogId log, Call waiting, Runnable ended) {
         if (!waiting.take()) {
             // The caller was interrupted.
             appender.giveRoom(entry);
@@ -175,7 +179,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
         waiting.whenEnded(ended);
         calls.add(number, waiting);
-        turn.add(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome));
+        turn.add(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome)).onlyIn(log);
         requireOutcome(number, waiting);
     }
 

@@ -128,9 +128,9 @@ class CopyRunnerTests {
     private final CompletableFuture<Void> resumed = new CompletableFuture<>();
     private final MachineEntry layout = new MachineEntry(NAME);
     private final ObjectCopy<Counter> copy = new MachineRig<>(Counter.class, new InMemory()).machine().copy();
-    private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, TimeUnit.SECONDS.toNanos(30), this::submit,
-            () -> CompletableFuture.completedFuture(new ReadPoint(1, LOG, 0)), null,
-            new Learners(List.of(new DisklessLearner())));
+    private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, TimeUnit.SECONDS.toNanos(30),
+            (notice, _) -> submit(notice), () -> LOG, () -> CompletableFuture.completedFuture(new ReadPoint(1, LOG, 0)),
+            null, new Learners(List.of(new DisklessLearner())));
 
     /** A copy that differs asks for a snapshot just before it ends its read. The thread is held up between the two. */
     private CompletableFuture<ValueOutcome.Decided> submit(Notice notice) {

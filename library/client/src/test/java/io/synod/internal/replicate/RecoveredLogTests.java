@@ -40,8 +40,9 @@ class RecoveredLogTests {
     private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new Silent()).machine().copy();
     private final CopyMachine machine =
             new CopyMachine("bell", 1, copy, 1_000, () -> this.nanos, new SplittableRandom(1), StateAccess.DIRECT);
-    private final CopyCalls calls = new CopyCalls(machine, () -> 0);
+    private final CopyCalls calls = new CopyCalls(machine, () -> this.clientLog, 1_000, () -> this.nanos);
     private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+    private LogId clientLog = FORMER;
     private long nanos;
     private int questions;
     private ReadPoint end = new ReadPoint(1, FORMER, 100);
@@ -111,6 +112,55 @@ class RecoveredLogTests {
         recover();
         later.forEach(Runnable::run);
         assertThat(query).isCompletedWithValue(60L);
+    }
+
+    /** Issues a call at a ready copy whose client has gone on, and returns the log for which the call is sent. */
+    private CompletableFuture<LogId> callAfterTheClientHasGoneOn() throws InterruptedException {
+        calls.admit();
+        assertThat(calls.gate().isOpen()).isTrue();
+        clientLog = RECOVERED;
+        assertThat(calls.gate().isOpen()).isFalse();
+        CompletableFuture<LogId> sent = new CompletableFuture<>();
+        calls.gate().pass(0, () -> sent.complete(calls.progress().log()), sent::completeExceptionally);
+        calls.admit();
+        assertThat(sent).isNotDone();
+        return sent;
+    }
+
+    private static void assertRefused(CompletableFuture<LogId> sent) {
+        assertThat(sent).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(Failure.Refused.class);
+    }
+
+    @Test
+    void o4ACallWaitsUntilTheCopyHasFollowedItsClient() throws InterruptedException {
+        CompletableFuture<LogId> sent = callAfterTheClientHasGoneOn();
+        recover();
+        assertThat(calls.gate().isOpen()).as("a later call must not overtake").isFalse();
+        calls.admit();
+        assertThat(sent).isCompletedWithValue(RECOVERED);
+    }
+
+    @Test
+    void o4ACallWaitsOnlyUntilItsDeadline() throws InterruptedException {
+        CompletableFuture<LogId> sent = callAfterTheClientHasGoneOn();
+        nanos += 1_000;
+        calls.admit();
+        assertRefused(sent);
+    }
+
+    @Test
+    void o4AWaitingCallIsRefusedIfTheCopyLoadsAStateOfTheNewLog() throws InterruptedException {
+        CompletableFuture<LogId> sent = callAfterTheClientHasGoneOn();
+        calls.carryOut(new CopyEffect.Applied(FORMER, 0));
+        calls.carryOut(new CopyEffect.Applied(RECOVERED, 60));
+        assertRefused(sent);
+    }
+
+    @Test
+    void o4ACopyThatIsAheadOfItsClientLetsCallsPass() {
+        recover();
+        calls.admit();
+        assertThat(calls.gate().isOpen()).isTrue();
     }
 
     @Test

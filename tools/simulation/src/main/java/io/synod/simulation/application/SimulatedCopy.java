@@ -66,7 +66,8 @@ final class SimulatedCopy<T> {
         this.layout = new MachineEntry(check.object());
         this.machine = new CopyMachine(check.object(), caller, copy, process.shared().deadlineNanos(),
                 process::nowNanos, process.random().fork("copy"), StateAccess.DIRECT);
-        this.calls = new CopyCalls(machine, process::nowNanos);
+        this.calls = new CopyCalls(machine, process.host()::presentLog, process.shared().deadlineNanos(),
+                process::nowNanos);
         this.barrier = new ReadBarrier(process::askReadPoint, calls.progress(), process::nowNanos,
                 task -> process.after(ReadBarrier.AGAIN_NANOS, task));
         process.after(0, this::tickUntilStopped);
@@ -107,7 +108,7 @@ final class SimulatedCopy<T> {
                 long number = numbers++;
                 byte[] entry = layout.write(caller, number, machine.object().encode(command));
                 calls.add(number, call);
-                process.submit(entry, outcome -> calls.onOutcome(number, call, outcome));
+                process.submit(entry, calls.progress().log(), outcome -> calls.onOutcome(number, call, outcome));
             } catch (Failure.NotActive e) {
                 call.completeExceptionally(e);
             }
@@ -187,7 +188,7 @@ final class SimulatedCopy<T> {
         }
         carryOutEffects();
         if (machine.isReady()) {
-            calls.gate().open();
+            calls.admit();
         }
     }
 
@@ -208,6 +209,7 @@ final class SimulatedCopy<T> {
             }
             case CopyEffect.ForCalls forCalls -> calls.carryOut(forCalls);
             case CopyEffect.Submit(Notice notice) -> process.submit(layout.write(caller, notice),
+                    calls.progress().log(),
                     outcome -> tell(called -> called.onSubmitted(notice,
                             outcome instanceof ValueOutcome.Decided decided ? decided.instance() : 0)));
             case CopyEffect.Event event -> listener.accept(event.event());

@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.ReadPointQuestions;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.simulation.call.ClientHost;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.learner.Answer;
@@ -87,8 +88,10 @@ final class SimulatedProcess {
         }));
     }
 
-    void submit(byte[] value, Consumer<ValueOutcome> told) {
-        host.calls(0).submit(List.of(Bytes.wrap(value)), null, (_, _, outcome) -> after(0, () -> told.accept(outcome)));
+    /** @param log the only log that the value may reach; unknown for any log */
+    void submit(byte[] value, LogId log, Consumer<ValueOutcome> told) {
+        host.calls(0).submit(List.of(Bytes.wrap(value)), null, log.isKnown() ? List.of(log) : List.of(),
+                (_, _, outcome) -> after(0, () -> told.accept(outcome)));
     }
 
     /** Asks acceptors how far the log is. */

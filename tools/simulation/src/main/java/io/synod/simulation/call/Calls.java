@@ -57,10 +57,16 @@ public final class Calls {
 
     /** As {@link Submissions#submit(List, List, Submissions.Outcomes)}. */
     public void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes) {
+        submit(values, keys, List.of(), outcomes);
+    }
+
+    /** As {@link Submissions#submit(List, List, List, Submissions.Outcomes)}. */
+    public void submit(List<Bytes> values, @Nullable List<Bytes> keys, List<LogId> logs,
+            Submissions.Outcomes outcomes) {
         List<ValueKey> valueKeys = keys == null ? null
                 : IntStream.range(0, keys.size()).mapToObj(i -> ValueKey.of(keys.get(i), values.get(i))).toList();
         Submissions.Outcomes caller = keys == null ? inOrder(values.size(), outcomes) : outcomes;
-        queue(nowNanos -> machine.submit(caller, values, valueKeys, nowNanos));
+        queue(nowNanos -> machine.submit(caller, values, valueKeys, logs, nowNanos));
     }
 
     /**
