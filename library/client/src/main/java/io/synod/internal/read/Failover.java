@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which learner a reader asks next, how long the reader pauses before that, and when it gives up.
@@ -24,6 +25,14 @@ public final class Failover<L> {
     /** A reader waits so long for the only learner that may have what follows. A learner's restart takes less time. */
     private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
+    /** A reader that is behind waits so long for a learner that brings nothing new. */
+    private static final long STALL_NANOS_MIN = TimeUnit.SECONDS.toNanos(2);
+
+    /** That time doubles so often, once for each round of all learners, because the network may only be slow. */
+    private static final int STALL_DOUBLINGS_MAX = 2;
+
+    private static final Disconnection STALLED = new Disconnection(Disconnection.BROKEN, "it brings nothing new");
+
     private int learner;
     private long retryMillis = RETRY_MILLIS_MIN;
 
@@ -32,6 +41,16 @@ public final class Failover<L> {
 
     private long lackingNanos;
     private String lack = "";
+
+    /** The reader knows that more follows this position, and so many learners in a row have not brought it. */
+    private @Nullable String stalledAt;
+
+    private int stalls;
+
+    /** Is true if the reader has waited for the present learner, since the time in the next field. */
+    private boolean isWaiting;
+
+    private long waitingNanos;
 
     /** @param first the index of the learner to begin with */
     public Failover(int first) {
@@ -53,9 +72,48 @@ public final class Failover<L> {
         retryMillis = RETRY_MILLIS_MIN;
     }
 
-    /** Says that the reader has got what follows. */
+    /** Says that the reader has got what follows, or the learner's word that nothing follows. */
     public void onValues() {
+        // A stalled learner gives that word too, so after a stall only onRead can tell.
+        if (stalls == 0) {
+            lacking.clear();
+        }
+    }
+
+    /** Says that the reader waits for no learner any more. */
+    void onCaughtUp() {
         lacking.clear();
+        stalls = 0;
+    }
+
+    /**
+     * Says that a read has ended with its connection still open. A learner that is cut off, stale or of a former log
+     * keeps its connections, so only a reader that knows that it is behind can tell it from a quiet log.
+     *
+     * @param isBehind whether the reader knows that the log has more than it has read
+     * @param from where the reader reads on
+     * @return whether the reader must close the connection, and go on to the next learner
+     * @throws Failure.LogGone if a learner lacks what follows, and no other learner has brought it for a minute
+     */
+    public boolean onRead(boolean isBehind, List<L> all, String from, long nowNanos) {
+        if (!isBehind || !from.equals(stalledAt)) {
+            if (stalls > 0) {
+                onCaughtUp();
+            }
+            isWaiting = false;
+            stalledAt = isBehind ? from : null;
+        }
+        if (!isWaiting) {
+            isWaiting = true;
+            waitingNanos = nowNanos;
+        }
+        if (nowNanos - waitingNanos < STALL_NANOS_MIN << Math.min(STALL_DOUBLINGS_MAX, stalls / all.size())) {
+            return false;
+        }
+        stalls++;
+        lacking.remove(choose(all));
+        onEnded(STALLED, all, from, nowNanos);
+        return all.size() > 1;
     }
 
     /** Returns the pause before the next connection, which doubles with each connection that has brought nothing. */
@@ -92,5 +150,6 @@ public final class Failover<L> {
             }
         }
         learner++;
+        isWaiting = false;
     }
 }

@@ -175,7 +175,7 @@ public final class LogFeed implements AutoCloseable {
         LocalReader near = local == null ? null : joined(local);
         if (near != null && local != null) {
             disconnect();
-            failover.onValues();
+            failover.onCaughtUp();
             return read(local, near, nanos, consumer);
         }
         LearnerCalls.Subscription open = connection;
@@ -199,6 +199,18 @@ public final class LogFeed implements AutoCloseable {
             pause(nanos);
         }
         return false;
+    }
+
+    /**
+     * Leaves a learner that has brought nothing new for too long. Call it after each {@link #read}.
+     *
+     * @param isBehind whether the caller knows that the log has more than it was given
+     * @throws Failure.LogGone as {@link Failover#onRead} does
+     */
+    public void leaveIfStalled(boolean isBehind) {
+        if (connection != null && failover.onRead(isBehind, learners.all(), from(), System.nanoTime())) {
+            disconnect();
+        }
     }
 
     /** Returns the reader of the local log; null while the local log does not have what follows. */

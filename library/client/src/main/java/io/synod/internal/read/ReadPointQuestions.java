@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Asks acceptors how far the log is, through a client node. Thread-safe. */
 public final class ReadPointQuestions {
@@ -29,6 +30,7 @@ public final class ReadPointQuestions {
     /** Holds the callers by the number of their question. Only the loop's thread uses it. */
     private final Map<Long, List<CompletableFuture<ReadPoint>>> waiting = new HashMap<>();
     private final CallBatcher<ReadPoint> shared = new CallBatcher<>(this::ask, () -> {});
+    private volatile @Nullable ReadPoint newest;
 
     ReadPointQuestions(Client client, EventLoop loop) {
         this.client = client;
@@ -46,6 +48,11 @@ public final class ReadPointQuestions {
     /** As {@link #ask}, but all threads that ask at a time share one question. */
     public CompletableFuture<ReadPoint> askShared() {
         return shared.ask();
+    }
+
+    /** Returns the last answer to anybody's question; null before the first. */
+    public @Nullable ReadPoint newest() {
+        return newest;
     }
 
     private CompletableFuture<ReadPoint> ask(int attempt) {
@@ -71,6 +78,7 @@ public final class ReadPointQuestions {
     /** Takes an output of the client node, on the loop's thread. */
     void accept(Output output) {
         if (output instanceof ReadPoint point) {
+            newest = point;
             List<CompletableFuture<ReadPoint>> served = waiting.remove(point.question());
             if (served != null) {
                 served.forEach(one -> one.complete(point));

@@ -40,6 +40,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     private final ObjectMachine<?> machine;
     private final SnapshotSchedule schedule;
     private final Checks checks;
+    private final KnownEnd end = new KnownEnd();
     private final Rollout rollout;
     private final StateAudit audit;
 
@@ -94,6 +95,10 @@ final class CopyEntries implements ObjectMachine.Observer {
         return checks;
     }
 
+    KnownEnd end() {
+        return end;
+    }
+
     /** Says where the log ended when this copy started. */
     void beginAfter(long last) {
         replayed = last;
@@ -120,7 +125,11 @@ final class CopyEntries implements ObjectMachine.Observer {
      */
     boolean reach(LogId of, long last) {
         boolean isNew = last > applied;
-        if (isNew || !of.equals(appliedLog)) {
+        boolean isOtherLog = !of.equals(appliedLog);
+        if (isOtherLog) {
+            end.onOtherLog(appliedLog, of);
+        }
+        if (isNew || isOtherLog) {
             appliedLog = of;
             applied = Math.max(applied, last);
             parts.emit(new CopyEffect.Applied(of, applied));

@@ -1,6 +1,7 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
+import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
 import java.nio.ByteBuffer;
@@ -110,6 +111,17 @@ public final class CopyMachine {
         return unfit == null ? loading.onRead(isLacking) : stop(unfit);
     }
 
+    /**
+     * Returns whether the copy knows that the log has more than it was given. The reader asks after each read, and
+     * leaves a learner that brings nothing new meanwhile.
+     *
+     * @param clientLog the log that the client's node is in; may be unknown
+     * @param newest the last read point that the process has got, for the copy's start or a query; null for none
+     */
+    public boolean isBehind(LogId clientLog, @Nullable ReadPoint newest) {
+        return entries.end().isAfter(entries.appliedLog(), entries.applied(), clientLog, newest);
+    }
+
     /** Takes an exception of a step, including one that this machine has thrown for the step's result or values. */
     public LoadStep onFailed(RuntimeException why) {
         LoadStep next = loading.onFailed(why);
@@ -187,6 +199,7 @@ public final class CopyMachine {
      * @param instance where the notice was decided; 0 if it was refused, or its outcome is unknown
      */
     public void onSubmitted(Notice notice, long instance) {
+        entries.end().onDecided(instance);
         watch.onSubmitted(notice, instance);
         if (instance == 0 && notice instanceof Notice.Report report) {
             parts.agreement().reported(report.instance(), parts.nowNanos());
@@ -237,8 +250,12 @@ public final class CopyMachine {
         }
     }
 
-    /** Returns why a command that was decided at an instance gets no answer; null if it may. Any thread may call it. */
+    /**
+     * Takes the instance at which a command of this copy was decided, and returns why the command gets no answer; null
+     * if it may. Any thread may call it.
+     */
     public @Nullable Failure whyUnanswered(long instance) {
+        entries.end().onDecided(instance);
         return instance <= loading.restored() ? CopyLoading.missed() : null;
     }
 

@@ -34,6 +34,7 @@ final class CopyRunner {
     private final String name;
     private final CopyMachine machine;
     private final BiFunction<Notice, LogId, CompletableFuture<ValueOutcome.Decided>> notices;
+    private final Supplier<LogId> clientLog;
     private final Supplier<CompletableFuture<ReadPoint>> points;
     private final SnapshotStore snapshots;
     private final CopyLoop loop;
@@ -64,6 +65,7 @@ final class CopyRunner {
         this.machine = new CopyMachine(name, caller, copy, deadlineNanos, System::nanoTime, new SplittableRandom(),
                 this::runOnState);
         this.notices = notices;
+        this.clientLog = clientLog;
         this.points = points;
         this.calls = new CopyCalls(machine, clientLog, deadlineNanos, System::nanoTime);
         this.snapshots = new SnapshotStore(learners, name);
@@ -103,6 +105,12 @@ final class CopyRunner {
     /** Returns whether the calling thread brings the copy up to date now. */
     boolean isApplying() {
         return loop.isThisThread() || stateLock.isWriteLockedByCurrentThread();
+    }
+
+    /** Asks {@link CopyMachine#isBehind}. */
+    boolean isBehind(@Nullable ReadPoint newest) {
+        LogId ofClient = clientLog.get();
+        return ask(copy -> copy.isBehind(ofClient, newest));
     }
 
     /** Calls the machine, carries out the effects, and returns the call's result. */

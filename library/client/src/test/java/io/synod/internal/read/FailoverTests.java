@@ -14,6 +14,7 @@ class FailoverTests {
     private static final List<String> ALL = List.of("a", "b");
     private static final Disconnection GONE = new Disconnection(4_410, "dropped");
     private static final Disconnection BROKEN = new Disconnection(Disconnection.BROKEN, "down");
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
     private final Failover<String> failover = new Failover<>(1);
@@ -35,6 +36,63 @@ class FailoverTests {
 
         assertThatThrownBy(() -> failover.onEnded(BROKEN, ALL, "7:0", MINUTE + 1))
                 .hasMessageStartingWith("no learner that answers");
+    }
+
+    /** Reads nothing once a second for half a minute, and returns the seconds at which the reader leaves a learner. */
+    private long[] leaves(boolean isBehind, List<String> all) {
+        return LongStream.range(0, 30).filter(second -> failover.onRead(isBehind, all, "7:0", second * SECOND))
+                .toArray();
+    }
+
+    @Test
+    void aReaderThatIsBehindLeavesStalledLearnersMoreSlowlyInEachRound() {
+        assertThat(leaves(true, ALL)).containsExactly(2, 5, 10, 15, 24);
+        assertThat(failover.choose(ALL)).isEqualTo("a");
+    }
+
+    @Test
+    void aReaderThatIsCurrentStays() {
+        assertThat(leaves(false, ALL)).isEmpty();
+    }
+
+    @Test
+    void aReaderStaysWithItsOnlyLearner() {
+        assertThat(leaves(true, List.of("a"))).isEmpty();
+    }
+
+    @Test
+    void aReaderStaysWithALearnerThatBringsSomething() {
+        for (long second = 0; second < 10; second++) {
+            assertThat(failover.onRead(true, ALL, second / 2 + ":0", second * SECOND)).isFalse();
+        }
+    }
+
+    /** One learner refuses, and the other accepts the position and brings nothing. */
+    private void refuseAndStall(long nanos) {
+        failover.onEnded(GONE, ALL, "7:0", nanos);
+        failover.onValues();
+        assertThat(failover.onRead(true, ALL, "7:0", nanos)).isFalse();
+        assertThat(failover.onRead(true, ALL, "7:0", nanos + 10 * SECOND)).isTrue();
+    }
+
+    @Test
+    void aReaderGivesUpWhenOneLearnerLacksWhatFollowsAndTheOtherStalls() {
+        refuseAndStall(0);
+        refuseAndStall(10 * SECOND);
+
+        assertThatThrownBy(() -> refuseAndStall(MINUTE + SECOND)).isInstanceOf(Failure.LogGone.class);
+    }
+
+    @Test
+    void aStalledLearnerThatGoesOnEndsTheLack() {
+        refuseAndStall(0);
+        failover.onEnded(GONE, ALL, "7:0", 10 * SECOND);
+        failover.onValues();
+        assertThat(failover.isLacking()).isTrue();
+
+        assertThat(failover.onRead(true, ALL, "8:0", 11 * SECOND)).isFalse();
+
+        assertThat(failover.isLacking()).isFalse();
     }
 
     @Test

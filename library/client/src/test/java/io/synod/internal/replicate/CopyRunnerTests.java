@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A copy with its threads, and a learner that sends what the test gives it. */
+/** A copy with its threads, and learners that send what the test gives them. */
 @Timeout(30)
 class CopyRunnerTests {
 
@@ -130,7 +130,7 @@ class CopyRunnerTests {
     private final ObjectCopy<Counter> copy = new MachineRig<>(Counter.class, new InMemory()).machine().copy();
     private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, TimeUnit.SECONDS.toNanos(30),
             (notice, _) -> submit(notice), () -> LOG, () -> CompletableFuture.completedFuture(new ReadPoint(1, LOG, 0)),
-            null, new Learners(List.of(new DisklessLearner())));
+            null, new Learners(List.of(new DisklessLearner(), new DisklessLearner())));
 
     /** A copy that differs asks for a snapshot just before it ends its read. The thread is held up between the two. */
     private CompletableFuture<ValueOutcome.Decided> submit(Notice notice) {
@@ -145,6 +145,21 @@ class CopyRunnerTests {
     void close() {
         resumed.complete(null);
         runner.close();
+    }
+
+    @Test
+    void aCopyLeavesALearnerThatDoesNotBringItsDecidedCommand() throws InterruptedException {
+        runner.start();
+        Feed stale = feeds.take();
+        stale.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
+        stale.send(2, null);
+
+        Call call = new Call();
+        runner.calls().add(0, call);
+        runner.calls().onOutcome(0, call, new ValueOutcome.Decided(LOG, 2, 0));
+
+        assertThat(feeds.poll(10, TimeUnit.SECONDS)).isNotNull();
+        assertThat(stale.isClosed).isTrue();
     }
 
     @Test

@@ -164,6 +164,39 @@ class RecoveredLogTests {
     }
 
     @Test
+    void aCopyIsBehindAReadPointUntilItLeavesThatLog() {
+        ReadPoint ofFormerLog = end;
+        assertThat(machine.isBehind(FORMER, new ReadPoint(0, FORMER, 40))).isFalse();
+        assertThat(machine.isBehind(FORMER, ofFormerLog)).isTrue();
+        recover();
+        assertThat(machine.isBehind(FORMER, ofFormerLog)).isFalse();
+        assertThat(machine.isBehind(FORMER, end)).isFalse();
+    }
+
+    @Test
+    void aCopyIsBehindItsDecidedCommandUntilItLeavesThatLog() {
+        var _ = decidedIn(FORMER, 1);
+        assertThat(machine.isBehind(FORMER, null)).isTrue();
+        recover();
+        assertThat(machine.isBehind(FORMER, null)).isFalse();
+    }
+
+    @Test
+    void aCopyIsBehindItsDecidedNotice() {
+        machine.onSubmitted(new Notice.Tick(), 41);
+        assertThat(machine.isBehind(FORMER, null)).isTrue();
+        machine.onComplete(FORMER, 42);
+        assertThat(machine.isBehind(FORMER, null)).isFalse();
+    }
+
+    @Test
+    void aCopyIsBehindUntilItFollowsItsClientIntoTheNewLog() {
+        assertThat(machine.isBehind(RECOVERED, null)).isTrue();
+        recover();
+        assertThat(machine.isBehind(RECOVERED, null)).isFalse();
+    }
+
+    @Test
     void aCopyThatHasJustStartedBecomesReady() {
         nanos += TimeUnit.SECONDS.toNanos(1);
         recover();

@@ -123,7 +123,8 @@ final class CopyReader {
         process.shared().http().<ServedLog.Page>callHeld(process.host().host(), failover.choose(learners),
                 SILENCE_NANOS, (learner, reply) -> serve(learner.log(), named, from, reply), answer -> {
                     switch (answer) {
-                        case Answer.Ok<ServedLog.Page> ok -> process.after(0, () -> decide(() -> give(ok.value())));
+                        case Answer.Ok<ServedLog.Page> ok ->
+                                process.after(0, () -> decide(() -> give(ok.value(), learners)));
                         case Answer.Failed<ServedLog.Page> refusal -> process.after(
                                 TimeUnit.MILLISECONDS.toNanos(failover.nextPauseMillis()),
                                 () -> decide(() -> ended(refusal, learners)));
@@ -149,7 +150,7 @@ final class CopyReader {
         });
     }
 
-    private LoadStep give(ServedLog.Page page) {
+    private LoadStep give(ServedLog.Page page, List<Integer> learners) {
         failover.onValues();
         failover.onFrame();
         log = page.log().isKnown() ? page.log() : log;
@@ -161,6 +162,11 @@ final class CopyReader {
         next = page.next();
         if (next.index() == 0) {
             machine.onComplete(log, next.instance());
+        }
+        int learner = failover.choose(learners);
+        boolean isBehind = machine.isBehind(process.host().presentLog(), process.newestPoint());
+        if (failover.onRead(isBehind, learners, next.toString(), process.nowNanos())) {
+            process.note("leaves learner " + learner + ", which brings nothing from " + next + " on");
         }
         return machine.onRead(failover.isLacking());
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** One run of an application's program on a client's host. Nothing of it runs once it has ended. */
 final class SimulatedProcess {
@@ -33,6 +34,7 @@ final class SimulatedProcess {
     private final SeededRandom random;
     private final Applications.Shared shared;
     private final Map<Long, List<CompletableFuture<ReadPoint>>> questions = new HashMap<>();
+    private @Nullable ReadPoint newestPoint;
     private boolean hasEnded;
 
     /** @param name is that of no other process of the run */
@@ -114,8 +116,15 @@ final class SimulatedProcess {
     void onReadPoint(ReadPoint point) {
         List<CompletableFuture<ReadPoint>> served = questions.remove(point.question());
         if (served != null) {
+            newestPoint = point;
             served.forEach(one -> one.complete(point));
         }
+    }
+
+    /** Returns the last answer to a question of this process; null before the first. */
+    @Nullable
+    ReadPoint newestPoint() {
+        return newestPoint;
     }
 
     /** Calls a learner over HTTP. */
