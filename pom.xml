@@ -392,8 +392,8 @@
               <id>default-jar</id>
               <configuration>
                 <excludes>
-                  <exclude>**/*Application.class</exclude>
-                  <exclude>**/*Application$*.class</exclude>
+                  <exclude>**/service/*Application.class</exclude>
+                  <exclude>**/service/*Application$*.class</exclude>
                   <exclude>application*.yml</exclude>
                   <exclude>META-INF/build-info.properties</exclude>
                   <exclude>META-INF/sbom/**</exclude>
