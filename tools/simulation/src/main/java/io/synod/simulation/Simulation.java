@@ -24,6 +24,8 @@ public final class Simulation {
     private static final long HEALTHY_LOAD_NANOS = 3 * SECOND;
     /** Then all open values must get their outcomes in this time, and so must those submitted after that. */
     private static final long PATIENCE_NANOS = 30 * SECOND;
+    /** A copy waits for a minute for a silent learner that may have what the other learners have dropped. */
+    private static final long COPY_PATIENCE_NANOS = PATIENCE_NANOS + 60 * SECOND;
 
     private final Options options;
     private final EventQueue events = new EventQueue();
@@ -67,7 +69,7 @@ public final class Simulation {
             pass(HEALTHY_LOAD_NANOS);
             cluster.restUsers();
             await("an outcome for each value, and an answer for each read", cluster.liveness()::openCalls);
-            await("the calls of applications", cluster.workload()::openCalls);
+            await("the calls of applications", cluster.workload()::openCalls, COPY_PATIENCE_NANOS);
             cluster.submit(1);
             await("the probes' outcomes, one leader, and level learners", cluster.liveness()::obstacle);
             cluster.liveness().checkEnd();
@@ -105,15 +107,19 @@ public final class Simulation {
         }
     }
 
-    /** Waits until there is no obstacle left; the wait starts again with every value that is delivered. */
     private void await(String what, Supplier<@Nullable String> obstacle) {
-        long untilNanos = events.nowNanos() + PATIENCE_NANOS;
+        await(what, obstacle, PATIENCE_NANOS);
+    }
+
+    /** Waits until there is no obstacle left; the wait starts again with every value that is delivered. */
+    private void await(String what, Supplier<@Nullable String> obstacle, long patienceNanos) {
+        long untilNanos = events.nowNanos() + patienceNanos;
         long delivered = cluster.delivered();
         String last = obstacle.get();
         while (last != null) {
             if (events.nowNanos() >= untilNanos) {
                 if (cluster.liveness().isProgressDemanded()) {
-                    throw RunFailure.liveness("waited %d s for %s: %s", PATIENCE_NANOS / SECOND, what, last);
+                    throw RunFailure.liveness("waited %d s for %s: %s", patienceNanos / SECOND, what, last);
                 }
                 return;
             }
@@ -121,7 +127,7 @@ public final class Simulation {
             last = obstacle.get();
             if (cluster.delivered() > delivered) {
                 delivered = cluster.delivered();
-                untilNanos = events.nowNanos() + PATIENCE_NANOS;
+                untilNanos = events.nowNanos() + patienceNanos;
             }
         }
     }

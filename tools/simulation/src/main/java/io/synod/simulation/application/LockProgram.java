@@ -48,6 +48,12 @@ final class LockProgram extends Program {
         return false;
     }
 
+    /** A process that ends while it waits keeps its place in the queue, and then costs the others one lease. */
+    @Override
+    long leftoverNanos() {
+        return check().processes() * TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS_MAX);
+    }
+
     /**
      * Two holders overlap from the moment of a grant on, so every lease is asked then. A lock may be taken early if the
      * acceptors' clocks have jumped ahead.

@@ -71,6 +71,11 @@ abstract class Program implements Application {
     /** Returns whether a copy may stop for a reason other than a log that is gone. */
     abstract boolean mayStop(Failure why);
 
+    /** Returns how long the processes that have ended can keep the last process waiting. */
+    long leftoverNanos() {
+        return 0;
+    }
+
     final ObjectCheck check() {
         return check;
     }
@@ -109,6 +114,7 @@ abstract class Program implements Application {
         String name = check.object() + "-" + number + "." + ++processes;
         SimulatedProcess started = new SimulatedProcess(name, host, random.fork(name), shared);
         started.note("starts on " + host.host());
+        check.countProcess();
         process = started;
         main = newMain(started);
         return main;
@@ -186,7 +192,7 @@ abstract class Program implements Application {
         if (main == null && (hasPassed || !snapshots.isLogServed() || snapshots.mayBeLost())) {
             return snapshots.lacking();
         }
-        if (shared.events().nowNanos() - restedNanos > ENDING_NANOS_MAX && process != null) {
+        if (shared.events().nowNanos() - restedNanos > ENDING_NANOS_MAX + leftoverNanos() && process != null) {
             process.end();
         } else if (main == null && host.host().isUp()) {
             isExamining = true;
