@@ -74,7 +74,7 @@ public final class ApplicationServer {
                     JSON.constructType(method.getGenericParameterTypes()[i])));
             return answer.putPOJO("result", method.invoke(application, arguments));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            Throwable thrown = e instanceof InvocationTargetException ? e.getCause() : e;
+            Throwable thrown = e instanceof InvocationTargetException inside ? inside.getTargetException() : e;
             CallFailure failure = thrown instanceof CallFailure told ? told
                     : new CallFailure(Outcome.Kind.WRONG, String.valueOf(thrown));
             if (failure.kind() == Outcome.Kind.WRONG) {
