@@ -32,10 +32,13 @@ class MutantTests {
             Map.entry("excludes a learner that is alive", 7),
             Map.entry("checks only acceptors", 7),
             Map.entry("answers a co-located role before the commit", 10),
-            Map.entry("counts votes of any ballot", 7),
-            Map.entry("takes value bytes of a lower ballot", 14),
-            Map.entry("forgets the keys of a snapshot", 9),
-            Map.entry("takes over what it likes", 57),
+            Map.entry("counts votes of any ballot", 9),
+            Map.entry("takes value bytes of a lower ballot", 25),
+            Map.entry("forgets the keys of a snapshot", 18),
+            Map.entry("rejoins among former members", 23),
+            Map.entry("judges an append on arrival", 16),
+            Map.entry("forgets the floor of a snapshot", 10),
+            Map.entry("takes over what it likes", 6),
             Map.entry("goes below the smaller quorum after a change", 55),
             Map.entry("lets an append reach another log", 12),
             Map.entry("trusts positions of another log", 26),
@@ -60,7 +63,7 @@ class MutantTests {
                         AcceptorMutants.excludesALearnerThatIsAlive()),
                 mutant("leaves its log for one learner", Mix.STORES, 50, AcceptorMutants.leavesItsLogForOneLearner()),
                 mutant("rejoins among former members", Mix.BROAD, 200, AcceptorMutants.rejoinsAmongFormerMembers()),
-                mutant("takes over what it likes", Mix.BROAD, 200, NodeMutants.takesOverWhatItLikes()),
+                mutant("takes over what it likes", Mix.OPERATIONS, 200, NodeMutants.takesOverWhatItLikes()),
                 mutant("checks only acceptors", Mix.BROAD, 200, ProposerMutants.checksOnlyAcceptors()),
                 mutant("reads through the highest answer", Mix.BROAD, 200,
                         LearnerMutants.readsThroughTheHighestAnswer()),
@@ -143,5 +146,8 @@ class MutantTests {
         System.out.printf("mutant %-50s seed %3d  %s%n", name, seed,
                 caught == null ? "not caught" : caught.getMessage());
         assertThat(caught).as(name).isNotNull();
+        if (Seeds.areAllRun()) {
+            assertThat(Simulation.run(Options.draw(seed, mix)).failure()).as("the run without the mutant").isNull();
+        }
     }
 }
