@@ -130,7 +130,7 @@ class ProductionWiringTests {
 
             copies.getFirst().call().set(5);
 
-            SOON.ignoreException(SynodException.class).until(() -> copies.getLast().read().get() == 5);
+            SOON.ignoreExceptionsInstanceOf(SynodException.class).until(() -> copies.getLast().read().get() == 5);
             assertThat(hasSnapshot(clients.getLast())).isTrue();
         }
     }

@@ -11,6 +11,7 @@ import io.synod.cluster.StillClientNodes;
 import io.synod.interleavings.Interleavings.Steps;
 import io.synod.interleavings.Loops;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.runtime.SideTask;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -123,6 +124,6 @@ class AppenderInterleavingTests {
     @Test
     @Tag("long")
     void aCommandThatIsHeldBackDuringTheCloseGetsOneOutcome() throws Exception {
-        check(againstClose((appender, told) -> appender.hold(new byte[1], _ -> told.run())));
+        check(againstClose((appender, told) -> appender.hold(new byte[1], LogId.UNKNOWN, _ -> told.run())));
     }
 }

@@ -22,7 +22,7 @@ class CopyCallsInterleavingTests {
     @Test
     void theCallsOfOneThreadPassAnOpeningGateInTheirOrder() throws Exception {
         check(() -> {
-            CallGate gate = new CallGate(() -> 0);
+            CallGate gate = new CallGate(() -> 0, () -> false);
             AtomicInteger order = new AtomicInteger();
             gate.pass(1, () -> order.compareAndSet(0, 1), _ -> {});
             together(gate::open, () -> gate.pass(1, () -> order.compareAndSet(1, 2), _ -> {}));
@@ -33,7 +33,7 @@ class CopyCallsInterleavingTests {
     @Test
     void aCallThatMeetsTheEndOfTheGateEitherPassesOrFails() throws Exception {
         check(() -> {
-            CallGate gate = new CallGate(() -> 0);
+            CallGate gate = new CallGate(() -> 0, () -> false);
             AtomicInteger outcomes = new AtomicInteger();
             together(() -> gate.pass(1, outcomes::incrementAndGet, _ -> outcomes.incrementAndGet()),
                     () -> gate.end(STOPPED), gate::open);
