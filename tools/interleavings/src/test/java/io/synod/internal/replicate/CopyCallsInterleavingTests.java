@@ -15,9 +15,12 @@ import org.junit.jupiter.api.Test;
 /** The calls of a replicated object while its copy becomes ready, changes its log, or stops. */
 class CopyCallsInterleavingTests {
 
-    private static final Failure STOPPED = new Failure("the copy has stopped");
     private static final LogId FORMER = new LogId(1);
     private static final LogId PRESENT = new LogId(2);
+
+    private static Failure stopped() {
+        return new Failure("the copy has stopped");
+    }
 
     @Test
     void theCallsOfOneThreadPassAnOpeningGateInTheirOrder() throws Exception {
@@ -36,7 +39,7 @@ class CopyCallsInterleavingTests {
             CallGate gate = new CallGate(() -> 0, () -> false);
             AtomicInteger outcomes = new AtomicInteger();
             together(() -> gate.pass(1, outcomes::incrementAndGet, _ -> outcomes.incrementAndGet()),
-                    () -> gate.end(STOPPED), gate::open);
+                    () -> gate.end(stopped()), gate::open);
             require(outcomes.get() == 1, "the call has one outcome");
             require(!gate.isOpen(), "a gate that has ended stays closed");
         });
@@ -54,7 +57,7 @@ class CopyCallsInterleavingTests {
             CopyProgress advancing = new CopyProgress();
             together(() -> barrier(advancing).pass().join(), () -> advancing.reach(PRESENT, 5));
             CopyProgress stopping = new CopyProgress();
-            together(() -> barrier(stopping).pass().exceptionally(_ -> 0L).join(), () -> stopping.fail(STOPPED));
+            together(() -> barrier(stopping).pass().exceptionally(_ -> 0L).join(), () -> stopping.fail(stopped()));
         });
     }
 
