@@ -253,12 +253,24 @@ public final class ClusterFile {
         if (udp == null) {
             throw new IllegalArgumentException("no such node: " + node);
         }
+        return usualHttp(udp);
+    }
+
+    static PeerAddress usualHttp(PeerAddress udp) {
         return new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP);
     }
 
     /** Returns the HTTP addresses of the learners, in the order of their ids. */
     public List<PeerAddress> learnerAddresses() {
         return addresses.layout().learnerNodes().stream().map(this::http).toList();
+    }
+
+    /**
+     * Returns the HTTP addresses of a membership's learners, in the order of their ids. A log knows no addresses of its
+     * first members, so those that this file lacks are left out, and the list may be empty.
+     */
+    public List<PeerAddress> learnerAddresses(Membership members) {
+        return MemberSettings.learnerAddresses(this, members);
     }
 
     /**

@@ -39,16 +39,37 @@ final class MemberSettings {
         return replaced;
     }
 
+    /** Returns the HTTP addresses of those learners whose address is in the membership or in the file. */
+    static List<PeerAddress> learnerAddresses(ClusterFile file, Membership members) {
+        List<PeerAddress> addresses = new ArrayList<>();
+        for (Member member : members.learners()) {
+            NodeId node = NodeId.of(members.replicas() ? NodeType.REPLICA : NodeType.LEARNER, member.id());
+            if (stays(node, member, file)) {
+                addresses.add(file.http(node));
+            } else if (!member.http().isEmpty()) {
+                addresses.add(PeerAddress.parse(member.http()));
+            } else if (!member.address().isEmpty()) {
+                addresses.add(ClusterFile.usualHttp(PeerAddress.parse(member.address())));
+            }
+        }
+        return addresses;
+    }
+
+    /** Returns whether a member is where the file says. */
+    private static boolean stays(NodeId node, Member member, ClusterFile file) {
+        PeerAddress known = file.addresses().addresses().get(node);
+        return known != null && (member.address().isEmpty() || known.toString().equals(member.address()));
+    }
+
     private static void add(NodeType type, List<Member> members, ClusterFile file, Map<String, String> lines) {
         List<String> addresses = new ArrayList<>();
         for (Member member : members) {
             NodeId node = NodeId.of(type, member.id());
-            PeerAddress known = file.addresses().addresses().get(node);
-            boolean stays = known != null && (member.address().isEmpty() || known.toString().equals(member.address()));
+            boolean stays = stays(node, member, file);
             while (addresses.size() < member.id()) {
                 addresses.add(ClusterAddresses.FREE);
             }
-            addresses.add(stays ? String.valueOf(known)
+            addresses.add(stays ? String.valueOf(file.addresses().addresses().get(node))
                     : member.address().isEmpty() ? ClusterAddresses.FREE : member.address());
             if (stays || !member.http().isEmpty()) {
                 lines.put(ClusterFile.HTTP + node, stays ? file.http(node).toString() : member.http());

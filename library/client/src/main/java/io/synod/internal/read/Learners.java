@@ -2,6 +2,7 @@ package io.synod.internal.read;
 
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
+import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.submission.StreamCalls;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 public final class Learners {
 
     /** The learners of one membership; its number is 0 for those of the cluster file. */
-    private record Known(int number, List<LearnerCalls> all) {}
+    private record Known(LogId log, int number, List<LearnerCalls> all) {}
 
     private final Function<Membership, List<LearnerCalls>> ofMembers;
     private final List<Supplier<Memberships>> sources = new CopyOnWriteArrayList<>();
@@ -30,7 +31,7 @@ public final class Learners {
     }
 
     private Learners(List<LearnerCalls> first, Function<Membership, List<LearnerCalls>> ofMembers) {
-        this.known = new Known(0, first);
+        this.known = new Known(LogId.UNKNOWN, 0, first);
         this.ofMembers = ofMembers;
     }
 
@@ -48,7 +49,7 @@ public final class Learners {
      */
     public static Learners of(ClusterFile cluster, ServiceCalls calls) {
         return new Learners(over(calls, cluster.learnerAddresses()),
-                members -> over(calls, cluster.withMembers(members).learnerAddresses()));
+                members -> over(calls, cluster.learnerAddresses(members)));
     }
 
     /** Takes the members from a client node from now on, whenever that knows newer ones. */
@@ -59,11 +60,13 @@ public final class Learners {
     /** Returns the present learners; there is at least one. */
     public List<LearnerCalls> all() {
         for (Supplier<Memberships> source : sources) {
-            Membership newest = source.get().newest();
+            Memberships told = source.get();
+            Membership newest = told.newest();
             // The first membership has no addresses, since each node goes by its own list then.
-            if (newest.number() > 1 && newest.number() != known.number
+            if (newest.number() > 1 && (newest.number() != known.number || !told.logId().equals(known.log))
                     && sources.stream().allMatch(other -> other.get().number() <= newest.number())) {
-                known = new Known(newest.number(), ofMembers.apply(newest));
+                List<LearnerCalls> members = ofMembers.apply(newest);
+                known = new Known(told.logId(), newest.number(), members.isEmpty() ? known.all : members);
             }
         }
         return known.all;
