@@ -80,6 +80,11 @@ public final class Failover<L> {
         }
     }
 
+    /** Says that a part of a frame has arrived. On a slow line, one large value takes longer than a stall. */
+    void onPart() {
+        isWaiting = false;
+    }
+
     /** Says that the reader waits for no learner any more. */
     void onCaughtUp() {
         lacking.clear();

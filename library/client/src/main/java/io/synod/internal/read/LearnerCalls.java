@@ -22,6 +22,11 @@ public interface LearnerCalls extends SnapshotCalls {
         @Nullable
         Object take(long nanos) throws InterruptedException;
 
+        /** Returns whether a part of an unfinished frame has arrived since the last call of this method. */
+        default boolean takeNewsOfPart() {
+            return false;
+        }
+
         @Override
         void close();
     }

@@ -55,6 +55,7 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
      */
     private final ArrayBlockingQueue<ByteBuffer> spare = new ArrayBlockingQueue<>(FRAMES_AHEAD);
     private final AtomicBoolean ended = new AtomicBoolean();
+    private final AtomicBoolean hasNewPart = new AtomicBoolean();
     /** Holds the parts of a frame that is not complete yet. */
     private ByteBuffer parts = NONE;
     /** The reader took this frame last, and may still use it. */
@@ -201,9 +202,15 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
             frames.add(parts.flip());
             parts = NONE;
         } else {
+            hasNewPart.set(true);
             webSocket.request(1);
         }
         return null;
+    }
+
+    @Override
+    public boolean takeNewsOfPart() {
+        return hasNewPart.getAndSet(false);
     }
 
     @Override

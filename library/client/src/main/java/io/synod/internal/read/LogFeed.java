@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,8 +208,15 @@ public final class LogFeed implements AutoCloseable {
      * @param isBehind whether the caller knows that the log has more than it was given
      * @throws Failure.LogGone as {@link Failover#onRead} does
      */
-    public void leaveIfStalled(boolean isBehind) {
-        if (connection != null && failover.onRead(isBehind, learners.all(), from(), System.nanoTime())) {
+    public void leaveIfStalled(BooleanSupplier isBehind) {
+        LearnerCalls.Subscription open = connection;
+        if (open == null) {
+            return;
+        }
+        if (open.takeNewsOfPart()) {
+            failover.onPart();
+        }
+        if (failover.onRead(isBehind.getAsBoolean(), learners.all(), from(), System.nanoTime())) {
             disconnect();
         }
     }

@@ -103,7 +103,7 @@ final class CopyLoop implements LogFeed.Consumer {
             case LoadStep.Read unused -> {
                 LogFeed open = Objects.requireNonNull(feed);
                 open.read(WAIT_NANOS, this);
-                open.leaveIfStalled(runner.isBehind(local == null ? null : local.readPoints().newest()));
+                open.leaveIfStalled(() -> runner.isBehind(local == null ? null : local.readPoints().newest()));
                 yield runner.ask(copy -> copy.onRead(open.isLacking()));
             }
             case LoadStep.Look(long pauseNanos, boolean ofAnyFormat) -> {

@@ -67,6 +67,14 @@ class FailoverTests {
         }
     }
 
+    @Test
+    void aReaderStaysWithALearnerWhoseFrameIsStillArriving() {
+        for (long second = 0; second < 30; second++) {
+            failover.onPart();
+            assertThat(failover.onRead(true, ALL, "7:0", second * SECOND)).isFalse();
+        }
+    }
+
     /** One learner refuses, and the other accepts the position and brings nothing. */
     private void refuseAndStall(long nanos) {
         failover.onEnded(GONE, ALL, "7:0", nanos);
