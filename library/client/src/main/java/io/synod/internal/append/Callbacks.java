@@ -69,7 +69,7 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
      * a thread that holds the lock, because each such thread comes here after it has unlocked.
      */
     private void runIfEnded() {
-        while (ended && !tasks.isEmpty() && running.tryLock()) {
+        while (ended && !running.isHeldByCurrentThread() && !tasks.isEmpty() && running.tryLock()) {
             var unused = runAndUnlock(Integer.MAX_VALUE);
         }
     }
