@@ -9,11 +9,17 @@ import io.synod.submission.StreamCalls;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The learners that the library reads from. Those in other processes follow the changes of members. Thread-safe. */
 public final class Learners {
@@ -22,7 +28,9 @@ public final class Learners {
     private record Known(LogId log, int number, List<LearnerCalls> all) {}
 
     private final Function<Membership, List<LearnerCalls>> ofMembers;
-    private final List<Supplier<Memberships>> sources = new CopyOnWriteArrayList<>();
+    /** The client nodes, each with the log in which it was seen last. */
+    private final Map<Supplier<Memberships>, LogId> sources = new LinkedHashMap<>();
+    private final Set<LogId> left = new HashSet<>();
     private volatile Known known;
 
     /** Makes learners that never change; there is at least one. */
@@ -53,23 +61,37 @@ public final class Learners {
     }
 
     /** Takes the members from a client node from now on, whenever that knows newer ones. */
-    public void follow(Supplier<Memberships> memberships) {
-        sources.add(memberships);
+    public synchronized void follow(Supplier<Memberships> memberships) {
+        sources.put(memberships, LogId.UNKNOWN);
     }
 
     /** Returns the present learners; there is at least one. */
     public List<LearnerCalls> all() {
-        for (Supplier<Memberships> source : sources) {
-            Memberships told = source.get();
-            Membership newest = told.newest();
-            // The first membership has no addresses, since each node goes by its own list then.
-            if (newest.number() > 1 && (newest.number() != known.number || !told.logId().equals(known.log))
-                    && sources.stream().allMatch(other -> other.get().number() <= newest.number())) {
-                List<LearnerCalls> members = ofMembers.apply(newest);
-                known = new Known(told.logId(), newest.number(), members.isEmpty() ? known.all : members);
-            }
+        Memberships told = newestTold();
+        Known last = known;
+        // The first membership has no addresses, since each node goes by its own list then.
+        if (told != null && told.number() > 1 && (told.number() != last.number || !told.logId().equals(last.log))) {
+            List<LearnerCalls> members = ofMembers.apply(told.newest());
+            last = new Known(told.logId(), told.number(), members.isEmpty() ? last.all : members);
+            known = last;
         }
-        return known.all;
+        return last.all;
+    }
+
+    /** An idle client node may still be in a log that another client node has left. */
+    private synchronized @Nullable Memberships newestTold() {
+        List<Memberships> told = new ArrayList<>();
+        for (Map.Entry<Supplier<Memberships>, LogId> source : sources.entrySet()) {
+            Memberships present = source.getKey().get();
+            if (present.areOfOtherLogThan(source.getValue())) {
+                left.add(source.getValue());
+                left.remove(present.logId());
+            }
+            source.setValue(present.logId());
+            told.add(present);
+        }
+        return told.stream().filter(one -> !left.contains(one.logId()))
+                .max(Comparator.comparingInt(Memberships::number)).orElse(null);
     }
 
     /** Draws the learner to begin with, so that applications spread over all learners. */

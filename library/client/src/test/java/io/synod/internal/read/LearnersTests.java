@@ -52,4 +52,13 @@ class LearnersTests {
         assertThat(after(2, Member.of(0), Member.of(1), added(4))).contains("127.0.0.1:9004")
                 .doesNotContain("127.0.0.1:9003");
     }
+
+    @Test
+    void anIdleClientNodeOfAFormerLogIsNotHeeded() {
+        after(1, Member.of(0), Member.of(1), added(3));
+        Memberships idle = told.get();
+        learners.follow(() -> idle);
+
+        assertThat(after(2, Member.of(0), Member.of(1), added(4))).contains("127.0.0.1:9004");
+    }
 }
