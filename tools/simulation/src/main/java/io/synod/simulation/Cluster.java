@@ -688,6 +688,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
             throw RunFailure.crash(host.toString(), failure);
         }
         bounds.roundEnded(host);
+        learnerStores.roundEnded();
         listeners.forEach(listener -> listener.roundEnded(host));
     }
 }

@@ -132,6 +132,11 @@ final class LearnerStores {
         around.vouchingCheck().reported(learner, report);
     }
 
+    /** A host has ended a round, in which a change of members may have been decided. */
+    void roundEnded() {
+        around.vouchingCheck().noteChange();
+    }
+
     /** The host of a learner has crashed. */
     void crashed(int learner) {
         service(learner).end(false);

@@ -43,7 +43,8 @@ public final class VouchingCheck {
                 .map(peer -> new Owed(peer, peer.usableSnapshots().keySet())).toList());
     }
 
-    private void noteChange() {
+    /** Notes what the learners owe if the members have changed. They owe no snapshot that is stored later. */
+    public void noteChange() {
         Membership decided = checker.log().decided().members().newest();
         if (!Objects.equals(decided, newest)) {
             newest = decided;
