@@ -6,6 +6,7 @@ import io.synod.Replicated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +18,10 @@ class SnapshotsIT {
     @TempDir
     private Path directory;
 
+    /** One short run of a copy may store three snapshots, which would displace the one that is to be restored. */
     private Synod in(String folder) throws IOException {
-        return new Synod(Files.createDirectory(directory.resolve(folder)));
+        return new Synod(Files.createDirectory(directory.resolve(folder)),
+                Map.of("PAXOS_LEARNER_CHECKPOINTSKEPT", "10"));
     }
 
     /** A copy stores a snapshot when it is closed. */
