@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param log the learner's log; {@link LogId#UNKNOWN} until acceptors have named it
  * @param membership the number of the newest membership that the learner knows
- * @param first the first instance that the learner retains
+ * @param first the first instance that the learner retains on its disk
  * @param newest the instance of the newest checkpoint of each name
  */
 public record CheckpointHoldings(LogId log, int membership, long first, Map<String, Long> newest) {

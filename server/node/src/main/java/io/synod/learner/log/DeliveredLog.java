@@ -263,6 +263,11 @@ public final class DeliveredLog {
         return Math.max(floor, Math.min(store.first(), first));
     }
 
+    /** Returns the first instance that the store keeps. Memory may have earlier ones, until it needs their room. */
+    public long firstKept() {
+        return Math.max(floor, store.first());
+    }
+
     /** The last instance that was delivered; 0 if none was. */
     public long last() {
         return last;

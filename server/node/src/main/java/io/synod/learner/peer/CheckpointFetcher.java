@@ -151,7 +151,7 @@ public final class CheckpointFetcher {
         store.newestOfEach().forEach(checkpoint -> newest.put(checkpoint.name(), checkpoint.instance()));
         LogId own = log.hasFormerName() ? LogId.UNKNOWN : log.logId();
         PeerAddresses peers = addresses.get();
-        for (ExchangeEffect effect : exchange.step(new CheckpointHoldings(own, number, log.first(), newest),
+        for (ExchangeEffect effect : exchange.step(new CheckpointHoldings(own, number, log.firstKept(), newest),
                 texts(peers.members()), texts(peers.removed()), System.nanoTime())) {
             switch (effect) {
                 case ExchangeEffect.Ask(String peer) -> call(() -> ask(peer));

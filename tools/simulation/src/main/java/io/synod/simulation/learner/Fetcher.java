@@ -86,7 +86,7 @@ final class Fetcher {
         List<String> members = peers.members();
         List<String> removed = peers.all().stream().filter(peer -> !members.contains(peer)).toList();
         CheckpointHoldings holdings =
-                new CheckpointHoldings(own, life.host().node().memberships().number(), log.first(), newest);
+                new CheckpointHoldings(own, life.host().node().memberships().number(), log.firstKept(), newest);
         for (ExchangeEffect effect : exchange.step(holdings, members, removed, life.host().localNanos())) {
             trace.print(() -> life.host() + ": " + effect);
             switch (effect) {

@@ -127,6 +127,11 @@ public final class ServedLog {
         return Math.max(floor, Math.min(store.first(), recent.isEmpty() ? last + 1 : recent.firstKey()));
     }
 
+    /** The first instance that the store keeps. Memory may have earlier ones, until it needs their room. */
+    long firstKept() {
+        return Math.max(floor, store.first());
+    }
+
     /** The last instance that was delivered; 0 if none was. */
     public long last() {
         return last;
