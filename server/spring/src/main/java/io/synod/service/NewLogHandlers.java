@@ -43,6 +43,9 @@ final class NewLogHandlers {
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("the new log cannot be read: " + e.getMessage());
         }
+        if (restart == null) {
+            throw ProblemException.conflict(ProblemType.UNAVAILABLE, "this service cannot start itself again");
+        }
         Staged staged;
         try {
             staged = take(step, next, data, bytes);
@@ -50,7 +53,15 @@ final class NewLogHandlers {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the step " + step + " failed: " + e);
         }
         request.audit("step=" + step + " continues=" + next.continuation() + " learner=" + data);
-        if (staged == null) {
+        if (step.equals("begin")) {
+            // The restart closes the connection, so the answer must leave first. A caller that got no answer would
+            // give up, and leave the other members halted.
+            try {
+                request.exchange().begin(HttpURLConnection.HTTP_NO_CONTENT, 0).flush();
+            } finally {
+                restart.with(() -> logs.begin(next, data));
+            }
+        } else if (staged == null) {
             request.empty(HttpURLConnection.HTTP_NO_CONTENT);
         } else {
             request.json(staged);
@@ -59,19 +70,13 @@ final class NewLogHandlers {
 
     private @Nullable Staged take(String step, NewLog next, NewLogs.LearnerData data, long bytes)
             throws IOException, InterruptedException {
-        if (restart == null) {
-            throw ProblemException.conflict(ProblemType.UNAVAILABLE, "this service cannot start itself again");
-        }
         switch (step) {
             case "check" -> logs.check(next, bytes);
             case "stage" -> {
                 return new Staged(logs.stage(next));
             }
             case "halt" -> logs.halt(next, data);
-            case "begin" -> {
-                logs.requireHalted(next, data);
-                restart.with(() -> logs.begin(next, data));
-            }
+            case "begin" -> logs.requireHalted(next, data);
             default -> throw ProblemException.badRequest("step must be check, stage, halt or begin");
         }
         return null;
