@@ -150,11 +150,11 @@ public final class History {
     }
 
     private void judge(Content content, Reconstruction known, Violations violations) {
-        WriteJudge.judge(content, violations);
+        WriteJudge.judge(content, logs, violations);
         ConflictJudge.judge(content, known, logs, answers.writes, violations);
         ConsumerJudge.judge(content, known, violations);
         answers.reads.stream().filter(read -> read.log.equals(content.log.id))
-                .forEach(read -> ReadJudge.judge(read, content, violations));
+                .forEach(read -> ReadJudge.judge(read, content, logs, violations));
         objects.forEach((object, calls) -> ObjectJudge.judge(object, calls, content, logs, violations));
         locks.forEach((lock, calls) -> LockJudge.judge(lock, calls, content, logs, violations));
     }

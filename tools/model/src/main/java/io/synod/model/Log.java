@@ -30,6 +30,12 @@ final class Log {
         return continued != null && place.instance() < firstOwn.instance() ? continued.owner(place) : this;
     }
 
+    /** Returns whether all that lies before a place was decided in the same logs for this log and for another. */
+    boolean agreesBefore(Place place, Log other) {
+        Place before = new Place(place.index() > 0 ? place.instance() : place.instance() - 1, 0);
+        return before.isBefore(Place.FIRST) || owner(before).equals(other.owner(before));
+    }
+
     /** Divides a range of this log by the logs in which its places were decided, in order. */
     List<Part> parts(Place from, Place next) {
         List<Part> parts = new ArrayList<>();

@@ -30,6 +30,16 @@ final class Logs {
         return Collections.unmodifiableList(logs);
     }
 
+    /**
+     * Returns whether a log must refuse a place because the place belongs to another log.
+     *
+     * @param named the log that the caller gave with the place; null, or an id that no log has, stands for any log
+     */
+    boolean isForeign(@Nullable String named, Place place, Log log) {
+        Log other = named == null ? null : find(named);
+        return other != null && !log.agreesBefore(place, other);
+    }
+
     /** Returns the logs that can have served a call that lasted from one tick to another. */
     List<Log> during(long from, long until) {
         return logs.stream().filter(log -> log.livedDuring(from, until)).toList();

@@ -2,7 +2,10 @@ package io.synod.model;
 
 /** What Synod promises to applications. Each promise holds within a log, including the part that the log inherited. */
 public enum Promise {
-    /** All answers name the same value at a place, and a log that has ended takes no further value. */
+    /**
+     * All answers name the same value at a place, and a log that has ended takes no further value. No read goes on at a
+     * place of another log, unless that place was inherited.
+     */
     ONE_LOG,
     /** An acknowledged write is in the log, whole and at the place that its caller was told. */
     ACKNOWLEDGED,
@@ -12,7 +15,7 @@ public enum Promise {
     ONCE,
     /** A write lies behind everything that was known when it began, and behind the earlier writes of its session. */
     ORDER,
-    /** The conditions of a write hold at its place, and a conflict has a cause. */
+    /** The conditions of a write hold at its place and name no place of another log, and a conflict has a cause. */
     CONDITION,
     /** A read returns exactly the selected values of its range, in order. */
     COMPLETE_READ,

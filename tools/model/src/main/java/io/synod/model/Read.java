@@ -2,6 +2,7 @@ package io.synod.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One read of a log, oldest value first: a page, a series of pages, or a subscription. Record what the reader was
@@ -21,6 +22,8 @@ public final class Read {
     final Selection selection;
     final long began;
     String log = "";
+    @Nullable
+    String namedLog;
     boolean isLinearizable;
     private final Clock clock;
     private final Answers answers;
@@ -47,6 +50,19 @@ public final class Read {
             }
             log = logId;
             open = new Range(from, from, 0);
+            return this;
+        }
+    }
+
+    /**
+     * The reader said that the place at which the read begins belongs to this log. Another log may answer only if it
+     * has the same instances before that place.
+     *
+     * @return this read
+     */
+    public Read naming(String logId) {
+        synchronized (clock) {
+            namedLog = logId;
             return this;
         }
     }

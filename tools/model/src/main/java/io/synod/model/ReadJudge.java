@@ -7,7 +7,12 @@ final class ReadJudge {
 
     private ReadJudge() {}
 
-    static void judge(Read read, Content content, Violations violations) {
+    static void judge(Read read, Content content, Logs logs, Violations violations) {
+        Place from = read.ranges().getFirst().from();
+        if (logs.isForeign(read.namedLog, from, content.log)) {
+            violations.add(Promise.ONE_LOG, "%s names %s of the log %s, and is answered by the log %s, which has not "
+                    + "inherited that place", read, from, read.namedLog, read.log);
+        }
         Content.Selected selected = content.select(read.selection);
         for (Read.Range range : read.ranges()) {
             // Every value that the reader returned is among these entries, so equal numbers mean equal values.

@@ -44,8 +44,18 @@ public record Write(List<Value> values, List<Condition> conditions, @Nullable St
     /** Names the value from which a consumer made a result. */
     public record Result(Consumer consumer, String input) {}
 
-    /** Demands that a stream has no value at or after a place. */
-    public record Condition(String stream, Place unchangedSince) {}
+    /**
+     * Demands that a stream has no value at or after a place.
+     *
+     * @param log the log that the caller named with the place; null if the caller named none
+     */
+    public record Condition(String stream, Place unchangedSince, @Nullable String log) {
+
+        /** Creates a condition that names no log. */
+        public Condition(String stream, Place unchangedSince) {
+            this(stream, unchangedSince, null);
+        }
+    }
 
     /** The writes of one session are in the log in the order of their numbers. */
     public record Turn(String session, long number) {}
@@ -63,10 +73,15 @@ public record Write(List<Value> values, List<Condition> conditions, @Nullable St
         return new Write(List.of(values), List.of(), null, null);
     }
 
-    /** Returns this write with one more condition. */
+    /** Returns this write with one more condition, which names no log. */
     public Write ifUnchanged(String stream, Place since) {
+        return ifUnchanged(stream, since, null);
+    }
+
+    /** Returns this write with one more condition, whose place belongs to a log. */
+    public Write ifUnchanged(String stream, Place since, @Nullable String log) {
         List<Condition> more = new ArrayList<>(conditions);
-        more.add(new Condition(stream, since));
+        more.add(new Condition(stream, since, log));
         return new Write(values, more, key, turn);
     }
 

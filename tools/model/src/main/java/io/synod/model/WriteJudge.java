@@ -7,18 +7,20 @@ import java.util.Map;
 final class WriteJudge {
 
     private final Content content;
+    private final Logs logs;
     private final Violations violations;
     private final Map<Submitted, Integer> copies = new HashMap<>();
     private final Map<String, Entry> lastOfKey = new HashMap<>();
     private final Map<String, Entry> lastOfSession = new HashMap<>();
 
-    private WriteJudge(Content content, Violations violations) {
+    private WriteJudge(Content content, Logs logs, Violations violations) {
         this.content = content;
+        this.logs = logs;
         this.violations = violations;
     }
 
-    static void judge(Content content, Violations violations) {
-        WriteJudge judge = new WriteJudge(content, violations);
+    static void judge(Content content, Logs logs, Violations violations) {
+        WriteJudge judge = new WriteJudge(content, logs, violations);
         for (Entry entry : content.entries()) {
             if (entry.member().index() == 0) {
                 judge.checkCopies(entry);
@@ -79,6 +81,13 @@ final class WriteJudge {
 
     private void checkConditions(Entry entry) {
         for (Write.Condition condition : entry.submitted().write.conditions()) {
+            // A write that this log has inherited is judged with the log that took it.
+            if (content.log.owner(entry.place()).equals(content.log)
+                    && logs.isForeign(condition.log(), condition.unchangedSince(), content.log)) {
+                violations.add(Promise.CONDITION, "%s names %s of the log %s, and is taken by the log %s, which has "
+                        + "not inherited that place", entry, condition.unchangedSince(), condition.log(),
+                        content.log.id);
+            }
             content.select(Selection.of(condition.stream())).between(condition.unchangedSince(), entry.place()).stream()
                     .findFirst().ifPresent(change -> violations.add(Promise.CONDITION,
                             "%s demands that %s is unchanged since %s, and follows %s", entry, condition.stream(),

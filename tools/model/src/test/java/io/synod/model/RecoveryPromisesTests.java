@@ -31,6 +31,32 @@ class RecoveryPromisesTests {
     }
 
     @Test
+    void aReadGoesOnAtAPlaceOfAFormerLogOnlyIfAllBeforeThatPlaceWasInherited() {
+        scene.recover("L2", "L1", 1);
+        scene.recover("L3", "L1", 1);
+        history.read("reader", Selection.ALL).from("L2", Scene.at(2)).naming("L1");
+        history.read("reader", Selection.ALL).from("L3", Scene.at(2)).naming("L2");
+        assertThat(scene.broken()).isEmpty();
+        history.read("within an instance", Selection.ALL).from("L2", Scene.at(2).plus(1)).naming("L1");
+        history.read("in a sibling", Selection.ALL).from("L3", Scene.at(3)).naming("L2");
+        assertThat(scene.broken()).containsExactly(Promise.ONE_LOG, Promise.ONE_LOG);
+    }
+
+    @Test
+    void aConditionNamesAPlaceOfAFormerLogOnlyIfAllBeforeThatPlaceWasInherited() {
+        scene.recover("L2", "L1", 1);
+        history.write("writer", Write.of(Write.Value.of("a")).ifUnchanged("seat", Scene.at(2), "L1"))
+                .acknowledged("L2", Scene.at(2));
+        history.write("writer", Write.of(Write.Value.of("b")).ifUnchanged("seat", Scene.at(3))).acknowledged("L2",
+                Scene.at(3));
+        assertThat(scene.broken()).isEmpty();
+        history.write("writer", Write.of(Write.Value.of("c")).ifUnchanged("seat", Scene.at(3), "L1"))
+                .acknowledged("L2", Scene.at(4));
+        scene.recover("L3", "L2", 4);
+        assertThat(scene.broken()).containsExactly(Promise.CONDITION);
+    }
+
+    @Test
     void aBackupMayBeRestoredTwice() {
         scene.recover("L2", "L1", 1);
         scene.submit("second").acknowledged(null, Scene.at(2));
