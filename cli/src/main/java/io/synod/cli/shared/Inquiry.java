@@ -164,7 +164,7 @@ final class Inquiry {
             // Until members change, each node has its own list of proposers and learners, and so has the file.
             named.stream()
                     .filter(node -> node.type() == NodeType.PROPOSER || node.type() == NodeType.LEARNER)
-                    .filter(node -> !isAnother(asInFile(node).http(), node))
+                    .filter(node -> !isAnother(asInFile(node).http(), node) && !isDisplaced(node, informed))
                     .filter(node -> mayBeInLogOf(informed, node)).forEach(nodes::add);
         }
         return nodes;
@@ -184,7 +184,7 @@ final class Inquiry {
      * since it may reach the member by another way than the other members do.
      */
     private @Nullable Sighting locate(NodeId node, JsonNode informed) {
-        Sighting inFile = named.contains(node) ? asInFile(node) : null;
+        Sighting inFile = named.contains(node) && !isDisplaced(node, informed) ? asInFile(node) : null;
         PeerAddress told = addressIn(informed, node);
         if (told == null || inFile != null && inFile.udp().equals(told)) {
             return inFile;
@@ -196,6 +196,14 @@ final class Inquiry {
             return asTold;
         }
         return inFile.isSilent() && !asTold.isSilent() ? asTold : inFile;
+    }
+
+    /** Returns whether the file's address of a node is another member's now, and the node has not answered there. */
+    private boolean isDisplaced(NodeId node, JsonNode informed) {
+        Sighting inFile = asInFile(node);
+        return !inFile.hasView() && informed.at("/cluster/members/addresses").propertyStream()
+                .anyMatch(told -> !told.getKey().equals(node.toString())
+                        && told.getValue().asString("").equals(inFile.udp().toString()));
     }
 
     /**

@@ -75,6 +75,38 @@ class RosterTests {
         assertThat(names(find(zero, one).members())).containsExactly("replica-1", "replica-2");
     }
 
+    /** A recovered log has no addresses of its first members, but their nodes tell the addresses. */
+    @Test
+    void membersThatNeitherTheFileNorTheLogPlacesAreFound() throws IOException {
+        try (StubMember six = new StubMember(6); StubMember eight = new StubMember(8)) {
+            List.of(two, six, eight).forEach(member -> member.knows(2, two, six, eight));
+            ClusterFile present = find(zero, one, two).file();
+            assertThat(present.learnerAddresses()).map(PeerAddress::toString).containsExactly(two.http(), six.http(),
+                    eight.http());
+            assertThat(present.quorums()).isEqualTo(Quorums.majority(3));
+        }
+    }
+
+    @Test
+    void theFileStaysIfNobodyKnowsWhereAMemberIs() throws IOException {
+        try (StubMember six = new StubMember(6); StubMember eight = new StubMember(8)) {
+            two.knows(2, two, six, eight).at("/cluster/members/addresses").retain("replica-2");
+            assertThat(find(zero, one, two).file().learnerAddresses()).map(PeerAddress::toString)
+                    .containsExactly(zero.http(), one.http(), two.http());
+        }
+    }
+
+    @Test
+    void aSilentAddressOfTheFileDoesNotCountIfAnotherMemberHasItNow() throws IOException {
+        try (StubMember moved = new StubMember(1)) {
+            zero.knows(2, zero, moved, two);
+            moved.stop();
+            two.stop();
+            assertThat(find(zero, two).file().learnerAddresses()).map(PeerAddress::toString)
+                    .containsExactly(zero.http(), moved.http(), two.http());
+        }
+    }
+
     @Test
     void anAddressOfTheFileWinsUnlessTheLogNamesAnother() throws IOException {
         try (StubMember formerHost = new StubMember(1)) {
