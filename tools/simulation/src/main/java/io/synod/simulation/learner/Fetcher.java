@@ -111,7 +111,7 @@ final class Fetcher {
     }
 
     private void ask(String peer) {
-        peers.call(peer, PeerAnswers::checkpoints, reply -> {
+        peers.listCheckpoints(peer, reply -> {
             switch (reply.answer()) {
                 case Answer.Ok<List<Offer>>(var offers) -> exchange.onList(peer, reply.log(), offers);
                 case Answer.Failed<List<Offer>> failed -> exchange.onNoList(peer, failed.detail(), reply.isAhead());

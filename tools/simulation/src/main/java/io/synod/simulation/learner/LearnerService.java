@@ -75,7 +75,7 @@ public final class LearnerService {
                 continuation);
         this.checkpoints = new StoredCheckpoints(disk, store, log, options.checkpointsKept(), continuation, life,
                 around.keepingCheck(), around.trace());
-        this.peers = new Peers(around.http(), host);
+        this.peers = new Peers(around.http(), host, peer -> around.vouchingCheck().listed(learner.id(), peer));
         this.fetcher = new Fetcher(around.machines().checkpointExchange(), learner, log, checkpoints, peers, life,
                 random, around.trace());
         this.keeper = new Keeper(around.machines().objectKeeping(), log, store, checkpoints, fetcher, life, random);

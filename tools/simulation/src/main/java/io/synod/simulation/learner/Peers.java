@@ -1,5 +1,6 @@
 package io.synod.simulation.learner;
 
+import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Memberships;
@@ -33,13 +34,16 @@ final class Peers {
 
     private final LearnerHttp http;
     private final Host host;
+    private final Consumer<LearnerService> onListing;
     /** The calls that are under way. */
     private final List<Begun> open = new ArrayList<>();
     private final Set<String> failed = new TreeSet<>();
 
-    Peers(LearnerHttp http, Host host) {
+    /** @param onListing is given a peer at the moment at which the peer lists its checkpoints for this learner */
+    Peers(LearnerHttp http, Host host, Consumer<LearnerService> onListing) {
         this.http = http;
         this.host = host;
+        this.onListing = onListing;
     }
 
     /** The other learners of the newest and the previous membership. */
@@ -57,11 +61,22 @@ final class Peers {
                 .toList();
     }
 
+    void listCheckpoints(String peer, Consumer<Reply<List<Offer>>> then) {
+        callService(peer, service -> {
+            onListing.accept(service);
+            return service.peerAnswers().checkpoints();
+        }, then);
+    }
+
     <T> void call(String peer, Function<PeerAnswers, T> request, Consumer<Reply<T>> then) {
+        callService(peer, service -> request.apply(service.peerAnswers()), then);
+    }
+
+    private <T> void callService(String peer, Function<LearnerService, T> request, Consumer<Reply<T>> then) {
         Begun begun = new Begun(peer, host.localNanos());
         open.add(begun);
         http.call(host, Integer.parseInt(peer), SILENT_NANOS_MAX, service -> new Headed<>(
-                request.apply(service.peerAnswers()), service.log().logId(), service.host().node().memberships()),
+                request.apply(service), service.log().logId(), service.host().node().memberships()),
                 answer -> {
                     Reply<T> reply = switch (answer) {
                         case Answer.Ok<Headed<T>>(var headed) -> judge(headed);

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that a learner vouches for a change of members only when it has the snapshots of objects (rule M22). It owes
  * the snapshots that its peers had when it started or skipped part of the log, or when the change was decided. A peer
- * that has failed to answer it since then is excused, as the rule allows.
+ * that has failed to answer it since then is excused, as the rule allows. So is a snapshot that the peer has lost by
+ * the time at which the learner asks for a list.
  */
 public final class VouchingCheck {
 
@@ -40,7 +41,7 @@ public final class VouchingCheck {
         learner.peers().forgetFailures();
         owed.put(learner.learner().id(), http.running().stream().filter(peer -> !peer.equals(learner))
                 .filter(peer -> peer.log().logId().equals(checker.logId()))
-                .map(peer -> new Owed(peer, peer.usableSnapshots().keySet())).toList());
+                .map(peer -> new Owed(peer, new TreeSet<>(peer.usableSnapshots().keySet()))).toList());
     }
 
     /** Notes what the learners owe if the members have changed. They owe no snapshot that is stored later. */
@@ -49,6 +50,19 @@ public final class VouchingCheck {
         if (!Objects.equals(decided, newest)) {
             newest = decided;
             http.running().forEach(this::unsettled);
+        }
+    }
+
+    /**
+     * A peer lists its checkpoints for a learner. If the peer has no usable snapshot of an object now, any snapshot of
+     * that object that it has later is a new one, which the learner does not owe. The list itself is not trusted, since
+     * the product makes it.
+     */
+    void listed(int id, LearnerService peer) {
+        for (Owed one : owed.getOrDefault(id, List.of())) {
+            if (one.peer.equals(peer)) {
+                one.names.retainAll(peer.usableSnapshots().keySet());
+            }
         }
     }
 
