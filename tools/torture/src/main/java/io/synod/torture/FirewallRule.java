@@ -1,6 +1,5 @@
 package io.synod.torture;
 
-import io.synod.cli.shared.OnSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /** A rule of {@code iptables} that drops packets until it is closed, or until this process ends. Needs root. */
@@ -19,14 +17,13 @@ final class FirewallRule implements AutoCloseable {
     private static final int COMMAND_SECONDS_MAX = 60;
 
     private final List<String> rule;
-    private final AtomicBoolean removed = new AtomicBoolean();
-    private final OnSignal hook;
+    private final MachineChange insertion;
 
     /** @param matches the chain, followed by the options that select the packets */
     FirewallRule(List<String> matches) {
         rule = List.copyOf(matches);
-        iptables("-I");
-        hook = OnSignal.undo(this::remove);
+        insertion = new MachineChange(() -> iptables("-D"));
+        insertion.make(() -> iptables("-I"));
     }
 
     /** Returns whether this process may set rules. */
@@ -46,14 +43,7 @@ final class FirewallRule implements AutoCloseable {
 
     @Override
     public void close() {
-        remove();
-        hook.close();
-    }
-
-    private void remove() {
-        if (!removed.getAndSet(true)) {
-            iptables("-D");
-        }
+        insertion.close();
     }
 
     private void iptables(String action) {

@@ -1,6 +1,5 @@
 package io.synod.torture;
 
-import io.synod.cli.shared.OnSignal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -10,8 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A small file system of its own, in a file, mounted at a directory until closed or until this process ends: a disk
@@ -24,13 +21,14 @@ public final class SmallVolume implements AutoCloseable {
 
     private final Path directory;
     private final Path image;
-    private final AtomicBoolean mounted = new AtomicBoolean();
-    private final AtomicBoolean frozen = new AtomicBoolean();
-    private @Nullable OnSignal hook;
+    private final MachineChange mounting;
+    private boolean unmounted;
+    private boolean frozen;
 
     private SmallVolume(Path directory, Path image) {
         this.directory = directory;
         this.image = image;
+        this.mounting = new MachineChange(this::unmount);
     }
 
     /** Returns whether this process may mount a volume, which it finds out by trying. */
@@ -84,10 +82,8 @@ public final class SmallVolume implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        run("mount", "-o", "loop", image.toString(), directory.toString());
         SmallVolume volume = new SmallVolume(directory, image);
-        volume.mounted.set(true);
-        volume.hook = OnSignal.undo(volume::unmount);
+        volume.mounting.make(() -> run("mount", "-o", "loop", image.toString(), directory.toString()));
         return volume;
     }
 
@@ -108,7 +104,8 @@ public final class SmallVolume implements AutoCloseable {
     }
 
     /** Takes all room but some, until {@link #free}. */
-    public void fill(long bytesLeft) {
+    public synchronized void fill(long bytesLeft) {
+        requireMounted();
         try {
             long bytes = Files.getFileStore(directory).getUsableSpace() - bytesLeft;
             if (bytes > 0) {
@@ -133,14 +130,23 @@ public final class SmallVolume implements AutoCloseable {
     }
 
     /** Anyone who writes or syncs here waits, until {@link #thaw}. */
-    public void freeze() {
+    public synchronized void freeze() {
+        requireMounted();
         run("fsfreeze", "-f", directory.toString());
-        frozen.set(true);
+        frozen = true;
+    }
+
+    /** After a signal the directory belongs to the machine's own file system, which must not be filled or frozen. */
+    private void requireMounted() {
+        if (unmounted) {
+            throw new IllegalStateException(directory + " is not mounted any more");
+        }
     }
 
     /** Lets writers continue. */
-    public void thaw() {
-        if (frozen.getAndSet(false)) {
+    public synchronized void thaw() {
+        if (frozen) {
+            frozen = false;
             run("fsfreeze", "-u", directory.toString());
         }
     }
@@ -161,18 +167,14 @@ public final class SmallVolume implements AutoCloseable {
 
     @Override
     public void close() {
-        unmount();
-        if (hook != null) {
-            hook.close();
-        }
+        mounting.close();
     }
 
     /** Unmounts the volume, even while a process that is about to end holds files open there. */
-    private void unmount() {
-        if (mounted.getAndSet(false)) {
-            thaw();
-            run("umount", "-l", directory.toString());
-        }
+    private synchronized void unmount() {
+        unmounted = true;
+        thaw();
+        run("umount", "-l", directory.toString());
     }
 
     private static void run(String... command) {
