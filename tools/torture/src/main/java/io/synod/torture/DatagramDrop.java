@@ -36,9 +36,21 @@ public final class DatagramDrop implements AutoCloseable {
      */
     public static DatagramDrop toPorts(List<Integer> ports, double probability) {
         String list = FirewallRule.list(ports);
-        return new DatagramDrop("--dports " + list,
-                List.of("-m", "multiport", "--dports", list, "-m", "statistic", "--mode", "random",
-                        "--probability", String.format(Locale.ROOT, "%.4f", probability)));
+        return atRandom("--dports " + list, List.of("-m", "multiport", "--dports", list), probability);
+    }
+
+    /** Drops datagrams from some ports, at most 15, to all other ports at random. */
+    static DatagramDrop leaving(List<Integer> ports, double probability) {
+        String list = FirewallRule.list(ports);
+        return atRandom("--sports " + list,
+                List.of("-m", "multiport", "--sports", list, "-m", "multiport", "!", "--dports", list), probability);
+    }
+
+    private static DatagramDrop atRandom(String ports, List<String> matches, double probability) {
+        List<String> all = new ArrayList<>(matches);
+        all.addAll(List.of("-m", "statistic", "--mode", "random", "--probability",
+                String.format(Locale.ROOT, "%.4f", probability)));
+        return new DatagramDrop(ports, all);
     }
 
     /** Drops all datagrams to a port. */

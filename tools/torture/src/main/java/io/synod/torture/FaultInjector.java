@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,16 +152,26 @@ final class FaultInjector {
             case KILL_ALL -> kill(cluster.services());
             case PAUSE, HANG -> pause(victims.getFirst());
             case SLOW -> slow(victims.getFirst());
-            case CUT_IN -> DatagramDrop.to(ports.getFirst())::close;
-            case CUT_OUT -> DatagramDrop.from(ports.getFirst())::close;
+            case CUT_IN -> drop(Partition.udpPorts(cluster, victims).stream().map(DatagramDrop::to));
+            case CUT_OUT -> drop(Partition.udpPorts(cluster, victims).stream().map(DatagramDrop::from));
             case CUT_LINK -> DatagramDrop.between(ports.getFirst(), ports.getLast())::close;
             case PARTITION -> new Partition(cluster, victims, means.groups)::close;
-            case LOSS -> DatagramDrop.toPorts(cluster.services().stream().map(cluster::udpPort).toList(),
-                    fault.percent() / 100.0)::close;
+            case LOSS -> lose(fault.percent() / 100.0);
             case FILL -> fill(Objects.requireNonNull(means.volume));
             case WIPE, REPLACE, REPLACE_LOST, BACKUP, RECOVER, RESTORE, RESTORE_OLDER, RESTORE_AGAIN ->
                     throw new IllegalArgumentException(fault.kind() + " is no disturbance");
         };
+    }
+
+    /** Libraries and commands have ports that the system has chosen, so a second rule drops the replies to them. */
+    private Runnable lose(double probability) {
+        List<Integer> ports = cluster.services().stream().map(cluster::udpPort).toList();
+        return drop(Stream.of(DatagramDrop.toPorts(ports, probability), DatagramDrop.leaving(ports, probability)));
+    }
+
+    private static Runnable drop(Stream<DatagramDrop> rules) {
+        List<DatagramDrop> inserted = rules.toList();
+        return () -> inserted.forEach(DatagramDrop::close);
     }
 
     private Runnable kill(List<ServiceName> victims) {

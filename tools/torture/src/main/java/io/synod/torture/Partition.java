@@ -35,7 +35,7 @@ final class Partition implements AutoCloseable {
     }
 
     private void cut(List<ServiceName> from, List<ServiceName> to, boolean http) {
-        cures.add(DatagramDrop.between(udpPorts(from), udpPorts(to))::close);
+        cures.add(DatagramDrop.between(udpPorts(cluster, from), udpPorts(cluster, to))::close);
         if (http) {
             String ports = FirewallRule.list(to.stream().map(cluster::httpPort).toList());
             for (ServiceName caller : from) {
@@ -59,7 +59,8 @@ final class Partition implements AutoCloseable {
         }
     }
 
-    private List<Integer> udpPorts(List<ServiceName> side) {
+    /** Returns the configured UDP ports of some processes, and all others that they have bound. */
+    static List<Integer> udpPorts(OwnCluster cluster, List<ServiceName> side) {
         Set<Integer> ports = new TreeSet<>();
         for (ServiceName service : side) {
             ports.add(cluster.udpPort(service));
