@@ -1,9 +1,15 @@
 package io.synod.torture;
 
+import io.synod.torture.cluster.Crash;
+import io.synod.torture.operator.Breach;
+import io.synod.torture.operator.Stall;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 
 /** Collects what went wrong, by kind. The worst kind makes the exit status. Several threads may use it. */
 final class Findings {
@@ -19,10 +25,33 @@ final class Findings {
 
     private static final int FINDINGS_A_KIND_MAX = 100;
     private static final int CHARS_MAX = 1_000;
+    private static final int FRAMES_SHOWN = 4;
 
     private final Set<String> crashes = new LinkedHashSet<>();
     private final Set<String> breaches = new LinkedHashSet<>();
     private final Set<String> stalls = new LinkedHashSet<>();
+
+    /**
+     * Does some work, and turns whatever ends the work into a finding.
+     *
+     * @param cancelled says whether the work has lost its point, so that it may end by a cancellation
+     */
+    void guard(Runnable work, BooleanSupplier cancelled) {
+        try {
+            work.run();
+        } catch (Breach e) {
+            safety(List.of(String.valueOf(e.getMessage())));
+        } catch (Stall e) {
+            liveness(String.valueOf(e.getMessage()));
+        } catch (Crash e) {
+            crash(String.valueOf(e.getMessage()));
+        } catch (RuntimeException | Error e) {
+            if (!(e instanceof CancellationException && cancelled.getAsBoolean())) {
+                crash("the torture itself failed: " + e + " at "
+                        + Arrays.stream(e.getStackTrace()).limit(FRAMES_SHOWN).toList());
+            }
+        }
+    }
 
     synchronized void crash(String what) {
         add(crashes, what);

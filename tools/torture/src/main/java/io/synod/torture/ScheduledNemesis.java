@@ -8,13 +8,11 @@ import io.synod.torture.Fault.Kind;
 import io.synod.torture.cluster.Crash;
 import io.synod.torture.cluster.Hosts;
 import io.synod.torture.operator.Operator;
-import io.synod.torture.operator.Stall;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -86,19 +84,8 @@ final class ScheduledNemesis implements Nemesis, AutoCloseable {
         return thread;
     }
 
-    /** Turns whatever ends some work into a finding. */
     private void guard(Runnable work) {
-        try {
-            work.run();
-        } catch (CancellationException _) {
-            // A finding, or the end of the command, has taken the point out of this work.
-        } catch (Stall e) {
-            findings.liveness(String.valueOf(e.getMessage()));
-        } catch (Crash e) {
-            findings.crash(String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            findings.crash("the torture itself failed: " + e + " at " + e.getStackTrace()[0]);
-        }
+        findings.guard(work, this::isCancelled);
     }
 
     private void disturb(Consumer<String> lines) {
@@ -227,9 +214,13 @@ final class ScheduledNemesis implements Nemesis, AutoCloseable {
     List<String> summary() {
         String kinds = suffered.entrySet().stream().map(kind -> kind.getValue() + " " + kind.getKey().words())
                 .collect(Collectors.joining(", "));
+        List<String> missed = faults.stream().map(Fault::kind).distinct().sorted()
+                .filter(kind -> !suffered.containsKey(kind)).map(Kind::words).toList();
         return List.of(
                 String.format(Locale.ROOT, "faults     %,10d    of %d planned: %s",
                         suffered.values().stream().mapToInt(Integer::intValue).sum(), faults.size(), kinds),
+                String.format(Locale.ROOT, "           %,10d    planned kinds never happened%s", missed.size(),
+                        missed.isEmpty() ? "" : ": " + String.join(", ", missed)),
                 String.format(Locale.ROOT, "logs       %,10d", logs()));
     }
 

@@ -106,6 +106,9 @@ final class Torture {
             doors.readAgain();
             await(doors::idle, "not all learners can be read again");
         }
+        if (findings.isEmpty() && nemesis.isRecovering()) {
+            findings.liveness("a recovery has not ended, so the history cannot be judged");
+        }
         List<String> unread = judge(nemesis);
         if (findings.isEmpty() && !unread.isEmpty()) {
             findings.safety(List.of(unread.size() + " acknowledged values are at no learner, such as "

@@ -46,9 +46,13 @@ import picocli.CommandLine.Spec;
         })
 public final class TortureCommand implements Callable<Integer> {
 
-    /** Trims come so often that a learner which lost its log always needs instances that the acceptors have trimmed. */
+    /**
+     * Trims come so often that a learner which lost its log always needs instances that the acceptors have trimmed.
+     * Learners retain everything, so that only a lost store explains a position that is gone.
+     */
     private static final List<String> PROPERTIES = List.of("paxos.acceptor.free-bytes-min=16MB",
-            "paxos.learner.can-trim=true", "paxos.learner.trim-every=1000");
+            "paxos.learner.can-trim=true", "paxos.learner.trim-every=1000",
+            "paxos.learner.retention.bytes=unlimited", "paxos.learner.retention.instances=unlimited");
     private static final long VOLUME_BYTES = 256L << 20;
     private static final long READY_SECONDS_MAX = 600;
     private static final double MINUTES_MIN = 0.25;
@@ -117,7 +121,11 @@ public final class TortureCommand implements Callable<Integer> {
                 summary.addAll(nemesis.summary());
             }
             summary.addAll(torture.summary());
+            if (findings.isEmpty()) {
+                findings.guard(() -> hosts.stop(hosts.present()), () -> false);
+            }
         }
+        ProcessLogs.uncaught(cluster.directory().resolve("log")).forEach(findings::crash);
         summary.forEach(out::println);
         findings.lines().forEach(out::println);
         if (findings.isEmpty()) {

@@ -39,4 +39,7 @@ public interface Entrances {
      * directory or from a backup. Once true for a name, the answer stays true.
      */
     boolean mayLackBeginning(String reader);
+
+    /** Returns how often a learner has been about to begin from less than the whole log. */
+    int losses();
 }

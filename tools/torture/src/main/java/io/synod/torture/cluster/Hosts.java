@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +30,7 @@ public final class Hosts implements Entrances {
     /** Maps each founding process to the process that has its place now. */
     private volatile Map<ServiceName, ServiceName> places;
     private final Set<String> forgetful = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger losses = new AtomicInteger();
     private final Set<ServiceName> down = new HashSet<>();
     private final Map<NodeType, Integer> lastIds = new EnumMap<>(NodeType.class);
 
@@ -65,10 +67,17 @@ public final class Hosts implements Entrances {
         return taken;
     }
 
-    /** Ends those of some processes that are not down yet in good order, and returns them. */
+    /**
+     * Ends those of some processes that are not down yet in good order, and returns them.
+     *
+     * @throws Crash if a process had to be killed
+     */
     public synchronized List<ServiceName> stop(List<ServiceName> services) {
         List<ServiceName> taken = take(services);
-        cluster.stop(taken);
+        List<ServiceName> killed = cluster.stop(taken);
+        if (!killed.isEmpty()) {
+            throw new Crash(killed + " did not end when asked to, and had to be killed");
+        }
         return taken;
     }
 
@@ -161,6 +170,12 @@ public final class Hosts implements Entrances {
     /** Notes that a learner is about to begin from less than the whole log. */
     public void forgets(ServiceName learner) {
         forgetful.add(learner.toString());
+        losses.incrementAndGet();
+    }
+
+    @Override
+    public int losses() {
+        return losses.get();
     }
 
     @Override

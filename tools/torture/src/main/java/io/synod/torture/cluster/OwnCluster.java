@@ -45,6 +45,8 @@ import tools.jackson.databind.JsonNode;
 public final class OwnCluster implements AutoCloseable {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+    /** On a busy machine a process may rightly need longer to end than {@code synod stop} allows. */
+    private static final Duration STOP_MAX = Duration.ofMinutes(2);
     private static final int POLL_MILLIS = 10;
     private static final long SIGNAL_SECONDS_MAX = 10;
 
@@ -193,6 +195,13 @@ public final class OwnCluster implements AutoCloseable {
 
     /** Kills processes together, as {@code kill -9} does, and waits until they are gone. */
     public void kill(List<ServiceName> services) {
+        handles(services).forEach(ProcessHandle::destroyForcibly);
+        while (services.stream().anyMatch(service -> data.living(service) != null)) {
+            Pause.millis(POLL_MILLIS);
+        }
+    }
+
+    private List<ProcessHandle> handles(List<ServiceName> services) {
         List<ProcessHandle> handles = new ArrayList<>();
         for (ServiceName service : services) {
             ServiceProcess process = data.living(service);
@@ -201,15 +210,17 @@ public final class OwnCluster implements AutoCloseable {
                 handles.add(handle);
             }
         }
-        handles.forEach(ProcessHandle::destroyForcibly);
-        while (services.stream().anyMatch(service -> data.living(service) != null)) {
-            Pause.millis(POLL_MILLIS);
-        }
+        return handles;
     }
 
-    /** Asks processes to end, and kills those that take too long. */
-    public void stop(List<ServiceName> services) {
-        LocalCluster.stop(data, services);
+    /** Asks processes to end, kills those that take too long, and returns the killed processes. */
+    public List<ServiceName> stop(List<ServiceName> services) {
+        handles(services).forEach(ProcessHandle::destroy);
+        long endNanos = System.nanoTime() + STOP_MAX.toNanos();
+        while (!handles(services).isEmpty() && System.nanoTime() - endNanos < 0) {
+            Pause.millis(POLL_MILLIS);
+        }
+        return LocalCluster.stop(data, services);
     }
 
     /** Sends a process a signal, such as {@code STOP}; nothing if it does not run. */

@@ -9,8 +9,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * A moment at which all writers act. The writers draw what they do from the beat's number. So under a light load they
  * still make the same kind of call, for the same stream, at the same service and at the same time.
+ *
+ * @param rivals names the writers that share the seats
  */
-record Beat(long number) {
+record Beat(long number, Style style, boolean hasKeys, String rivals) {
 
     /** What writers submit at a beat. */
     enum Style {
@@ -29,32 +31,30 @@ record Beat(long number) {
 
     /** Returns the beat that has come last. */
     static Beat present() {
-        return new Beat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ORIGIN_NANOS) / MILLIS);
+        return of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ORIGIN_NANOS) / MILLIS);
     }
 
     /** Waits for the next beat. */
     static Beat await() throws InterruptedException {
-        Beat next = new Beat(present().number + 1);
+        Beat next = of(present().number + 1);
         TimeUnit.NANOSECONDS
                 .sleep(ORIGIN_NANOS + TimeUnit.MILLISECONDS.toNanos(next.number * MILLIS) - System.nanoTime());
         return next;
     }
 
-    Style style() {
-        return switch (new SplittableRandom(number).nextInt(5)) {
+    /** Returns the beat with a number, which is the same for all writers. */
+    static Beat of(long number) {
+        Style style = switch (new SplittableRandom(number).nextInt(5)) {
             case 0, 1 -> Style.VALUES;
             case 2 -> Style.APPEND;
             default -> Style.CONTEST;
         };
-    }
-
-    boolean hasKeys() {
-        return number / BEATS_A_PHASE % 2 == 1;
+        return new Beat(number, style, number / BEATS_A_PHASE % 2 == 1, "all");
     }
 
     /** Returns one of the few streams for which writers contend at this time. */
     String seat(int offset) {
-        return "seat-" + number / BEATS_A_CONTEST + "-" + (number + offset) % SEATS;
+        return "seat-" + rivals + "-" + number / BEATS_A_CONTEST + "-" + (number + offset) % SEATS;
     }
 
     /** Returns the service for an attempt, counted from 0. Each further attempt goes to another service. */

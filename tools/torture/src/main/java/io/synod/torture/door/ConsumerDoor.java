@@ -18,13 +18,14 @@ final class ConsumerDoor implements Door {
     private static final long RESTART_MILLIS = 1_500;
     /** A reader's own place is gone at most once after a restore. If it is gone again, so is the consumer's place. */
     private static final int GONE_IN_A_ROW_MAX = 5;
+    private static final String TASK = "a result that a reader finds in the log";
+    private static final int YIELD_ONE_IN = 10;
+    private static final long YIELD_MILLIS = 1_500;
 
     private final User user;
     private final Host host;
     private final AtomicInteger generation;
     private Write.@Nullable Value result;
-    /** Whether the present run has been given a result, so that its next input proves that the result was written. */
-    private boolean hasAnswered;
     private int goneInARow;
     private long number;
 
@@ -33,6 +34,7 @@ final class ConsumerDoor implements Door {
         this.user = user;
         this.host = host;
         this.generation = generation;
+        user.proofs.require(TASK);
     }
 
     @Override
@@ -48,7 +50,6 @@ final class ConsumerDoor implements Door {
             failed(e, present);
             throw e;
         }
-        hasAnswered |= given != null;
         if (input == null) {
             return false;
         }
@@ -56,13 +57,16 @@ final class ConsumerDoor implements Door {
         Write.Value made = Write.Value.of(user.name + "#" + ++number, "results").resultOf(consumer, input);
         var _ = user.stage.history.write(user.name, Write.of(made));
         result = made;
-        user.tally.add(Count.RESULTS, hasAnswered ? 1 : 0);
-        return hasAnswered;
+        int round = user.proofs.round();
+        user.stage.whenRead(made.id(), () -> {
+            user.tally.add(Count.RESULTS, 1);
+            user.proofs.done(TASK, round);
+        });
+        return true;
     }
 
     /** An operator would move a consumer whose place is gone. That skips values, so a new consumer begins instead. */
     private void failed(IOException why, int present) throws InterruptedException {
-        hasAnswered = false;
         if (why instanceof CallFailure failure && failure.kind() == Outcome.Kind.GONE
                 && ++goneInARow >= GONE_IN_A_ROW_MAX) {
             goneInARow = 0;
@@ -71,9 +75,9 @@ final class ConsumerDoor implements Door {
         User.pause(RESTART_MILLIS);
     }
 
-    /** The random pause before each result also keeps the faster reader from winning every time. */
+    /** A reader that has written a result now and then lets the other reader win, however slow that reader is. */
     @Override
     public long pauseMillis() {
-        return 60;
+        return user.proofs.missing().isEmpty() && User.draw(YIELD_ONE_IN) == 0 ? YIELD_MILLIS : 60;
     }
 }

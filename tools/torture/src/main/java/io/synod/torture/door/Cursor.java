@@ -51,6 +51,7 @@ final class Cursor {
     /** The reader was given a value. */
     void returned(Mark at, String id) {
         readOf(at.log()).returned(at.place(), id);
+        user.stage.wasRead(id);
         values++;
         user.tally.add(Count.READ, 1);
         advance(at.log(), at.place().plus(1));
@@ -73,11 +74,11 @@ final class Cursor {
         user.tally.add(Count.LINEARIZABLE_READS, 1);
     }
 
-    /** A log that accepts the place of a former log has inherited everything before that place. */
+    /** A log that accepts the place of a former log must have inherited everything before that place. */
     private Read readOf(String log) {
         Read open = read;
         if (open == null || !log.equals(next.log())) {
-            open = ask().from(log, next.place());
+            open = ask().from(log, next.place()).naming(next.log());
             read = open;
         }
         return open;

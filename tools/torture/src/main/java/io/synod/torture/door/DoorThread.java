@@ -10,17 +10,17 @@ final class DoorThread {
 
     private static final long RETRY_MILLIS = 300;
     private static final int FRAMES_SHOWN = 4;
+    private static final String STEP = "a whole step";
 
     private final User user;
     private final Door door;
     private final Thread thread;
-    /** The last step that did the door's job began at this time. */
-    private volatile long doneNanos = System.nanoTime() - 1;
     private volatile boolean ended;
 
     DoorThread(User user, Door door) {
         this.user = user;
         this.door = door;
+        user.proofs.require(STEP);
         this.thread = Thread.ofPlatform().daemon().name("torture-" + user.name).unstarted(this::run);
     }
 
@@ -45,10 +45,10 @@ final class DoorThread {
 
     /** Takes a step, and returns the pause after it. */
     private long step() throws InterruptedException {
-        long beganNanos = System.nanoTime();
+        int round = user.proofs.round();
         try {
             if (door.step()) {
-                doneNanos = beganNanos;
+                user.proofs.done(STEP, round);
             }
             return door.pauseMillis();
         } catch (IOException e) {
@@ -58,9 +58,14 @@ final class DoorThread {
         }
     }
 
-    /** Returns whether a step that began after a time, by {@link System#nanoTime}, has done the door's job. */
-    boolean hasWorkedSince(long nanos) {
-        return doneNanos - nanos > 0;
+    /** Lets only the work count that begins from now on. */
+    void forgetWork() {
+        user.proofs.forget();
+    }
+
+    /** Returns whether the door has done all its tasks since {@link #forgetWork}. */
+    boolean hasWorked() {
+        return user.proofs.missing().isEmpty();
     }
 
     /** Lets the present step be the last. */
@@ -80,6 +85,6 @@ final class DoorThread {
 
     @Override
     public String toString() {
-        return user.name + " (last failure: " + user.lastFailure() + ")";
+        return user.name + " (to do: " + user.proofs.missing() + ", last failure: " + user.lastFailure() + ")";
     }
 }

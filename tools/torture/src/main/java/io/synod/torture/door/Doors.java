@@ -26,7 +26,6 @@ public final class Doors implements AutoCloseable {
     private final User wholeReader;
     private final WholeLogDoor wholeLog;
     private int applications;
-    private long sinceNanos;
 
     /** Starts nothing yet. */
     public Doors(Stage stage) {
@@ -107,14 +106,14 @@ public final class Doors implements AutoCloseable {
         return new User(name, stage, tallies.computeIfAbsent(kind, _ -> new Tally()));
     }
 
-    /** Lets each door count as idle until a step that begins from now on has done the door's job. */
+    /** Lets each door count as idle until work that begins from now on has done all the door's tasks. */
     public void forgetWork() {
-        sinceNanos = System.nanoTime();
+        threads.forEach(DoorThread::forgetWork);
     }
 
     /** Names the doors that have not done their job. */
     public List<String> idle() {
-        return threads.stream().filter(thread -> !thread.hasWorkedSince(sinceNanos)).map(DoorThread::toString)
+        return threads.stream().filter(thread -> !thread.hasWorked()).map(DoorThread::toString)
                 .toList();
     }
 

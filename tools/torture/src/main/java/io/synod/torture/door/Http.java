@@ -75,16 +75,28 @@ final class Http {
         }
         HttpResponse<String> answer = send(request.POST(HttpRequest.BodyPublishers.ofString(body)), OUTCOME_MAX);
         return answer.statusCode() == HttpURLConnection.HTTP_CREATED
-                ? Outcome.acknowledged(null, placeOf(parse(answer.body())))
+                ? Outcome.acknowledged(null, placeOf(parse(answer)))
                 : failure(service, answer).outcome();
     }
 
-    /** @throws IOException if the text is no JSON, as when a process has died within its answer */
-    static JsonNode parse(String text) throws IOException {
+    /** @throws IOException if the body is no JSON */
+    static JsonNode parse(HttpResponse<String> answer) throws IOException {
+        try {
+            return parse(answer.body());
+        } catch (CallFailure e) {
+            // Without one of these headers, the death of a process looks like the end of its answer.
+            boolean isComplete = answer.headers().firstValue("Content-Length").isPresent()
+                    || answer.headers().firstValue("Transfer-Encoding").isPresent();
+            throw isComplete ? e : new IOException("the answer was cut off", e);
+        }
+    }
+
+    /** @throws CallFailure if the text, which has arrived completely, is no JSON */
+    static JsonNode parse(String text) throws CallFailure {
         try {
             return JSON.readTree(text);
         } catch (JacksonException e) {
-            throw new IOException("the answer is no JSON: " + e.getOriginalMessage(), e);
+            throw new CallFailure(Kind.WRONG, "the answer is no JSON (" + e.getOriginalMessage() + "): " + text);
         }
     }
 
@@ -98,7 +110,7 @@ final class Http {
     static CallFailure failure(Entrance from, HttpResponse<String> answer) throws IOException {
         String why = from.name() + " answers " + answer.statusCode() + " " + answer.body();
         return new CallFailure(switch (answer.statusCode()) {
-            case 409, 410 -> kindOf(parse(answer.body()).path("type").asString(""));
+            case 409, 410 -> kindOf(parse(answer).path("type").asString(""));
             case 429, 503 -> Kind.REFUSED;
             case 504 -> Kind.UNKNOWN;
             default -> Kind.WRONG;

@@ -13,34 +13,62 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The HTTP calls that a reader makes at one learner. */
-record LearnerCalls(User user, Entrance learner) {
+/**
+ * The HTTP calls that a reader makes at one learner.
+ *
+ * @param beginning where the learner's log was known to begin before the calls; null if that was not known
+ */
+record LearnerCalls(User user, Entrance learner, Beginnings.@Nullable Beginning beginning) {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(6);
     private static final int POSITION_MILLIS_MAX = 2_000;
 
-    /** Returns the body of a successful answer. */
-    String get(String path, String accept) throws IOException, InterruptedException {
+    LearnerCalls(User user, Entrance learner) {
+        this(user, learner, user.stage.beginnings.of(learner.name()));
+    }
+
+    /** Returns the page at a cursor. Each of the further parameters begins with an ampersand. */
+    JsonNode page(Cursor cursor, String parameters) throws IOException, InterruptedException {
+        return Http.parse(get("/api/values?" + cursor.query() + parameters, "application/json", cursor.next()));
+    }
+
+    /** Returns the NDJSON at a cursor, which consists of whole lines. */
+    String lines(Cursor cursor, String parameters) throws IOException, InterruptedException {
+        HttpResponse<String> answer =
+                get("/api/values?" + cursor.query() + parameters, "application/x-ndjson", cursor.next());
+        if (!answer.body().isEmpty() && !answer.body().endsWith("\n")) {
+            throw new IOException(learner.name() + " has ended its answer within a line");
+        }
+        return answer.body();
+    }
+
+    private HttpResponse<String> get(String path, String accept, @Nullable Mark named)
+            throws IOException, InterruptedException {
         HttpResponse<String> answer = Http.send(Http.request(learner, path).header("Accept", accept), ANSWER_MAX);
         if (answer.statusCode() == HttpURLConnection.HTTP_OK) {
-            return answer.body();
+            return answer;
         }
         CallFailure failure = Http.failure(learner, answer);
         throw failure.kind() == Kind.GONE
-                ? gone(answer.statusCode() == HttpURLConnection.HTTP_CONFLICT, answer.body())
+                ? gone(answer.statusCode() == HttpURLConnection.HTTP_CONFLICT, named, answer.body())
                 : failure;
     }
 
     JsonNode get(String path) throws IOException, InterruptedException {
-        return Http.parse(get(path, "application/json"));
+        return Http.parse(get(path, "application/json", null));
     }
 
-    /** Returns the failure of a read whose place is gone or of another log, and reports it if it has no cause. */
-    CallFailure gone(boolean isOfOtherLog, String why) {
+    /**
+     * Returns the failure of a read whose place is gone or of another log, and reports it if it has no cause.
+     *
+     * @param named the place at which the read was to go on; null if the call named none
+     */
+    CallFailure gone(boolean isOfOtherLog, @Nullable Mark named, String why) {
         Stage stage = user.stage;
-        if (isOfOtherLog ? stage.referee.era() == 0 : !stage.entrances.mayLackBeginning(learner.name())) {
+        if (!stage.beginnings.mayRefuse(learner.name(), beginning, named, isOfOtherLog)) {
             stage.referee.safety(learner.name() + " cannot tell " + user.name + " what it has delivered: " + why);
         }
         return new CallFailure(Kind.GONE, learner.name() + ": " + why);

@@ -39,13 +39,13 @@ final class LineReads extends HttpReads {
 
     private static void readLines(LearnerCalls learner, Cursor cursor, String extent)
             throws IOException, InterruptedException {
-        String lines = learner.get("/api/values?" + cursor.query() + extent, "application/x-ndjson");
+        String lines = learner.lines(cursor, extent);
         for (String text : lines.lines().filter(line -> !line.isEmpty()).toList()) {
             JsonNode line = Http.parse(text);
             if (line.has("problem")) {
                 String type = line.path("problem").path("type").asString("");
                 Kind kind = Http.kindOf(type);
-                throw kind == Kind.GONE ? learner.gone(type.endsWith("other-log"), text)
+                throw kind == Kind.GONE ? learner.gone(type.endsWith("other-log"), cursor.next(), text)
                         : new CallFailure(kind, learner.learner().name() + " ends its lines with " + text);
             }
             LearnerCalls.give(cursor, LearnerCalls.logOf(line, "logId"), line);

@@ -2,6 +2,7 @@ package io.synod.torture.door;
 
 import io.synod.model.LockCall;
 import io.synod.torture.application.Application;
+import io.synod.torture.application.CallFailure;
 import io.synod.torture.door.Tally.Count;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -55,9 +56,12 @@ final class LockDoor implements Door {
         return true;
     }
 
-    private static boolean isHeld(Application application, long fence) {
+    private boolean isHeld(Application application, long fence) {
         try {
             return application.isHeld(fence);
+        } catch (CallFailure e) {
+            user.failed(e.kind(), "asking whether the lock is held fails: " + e.getMessage());
+            return false;
         } catch (IOException _) {
             // A process that has ended believes nothing.
             return false;

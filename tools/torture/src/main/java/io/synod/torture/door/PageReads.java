@@ -19,14 +19,14 @@ final class PageReads extends HttpReads {
     public void read(Cursor cursor) throws IOException, InterruptedException {
         LearnerCalls learner = nextLearner();
         if (User.draw(3) == 0) {
-            LearnerCalls.givePage(cursor, learner.get(path(cursor) + "&wait=1000"));
+            LearnerCalls.givePage(cursor, learner.page(cursor, limit() + "&wait=1000"));
             return;
         }
         Read asked = cursor.ask();
         Mark end = learner.position();
         JsonNode page;
         do {
-            page = learner.get(path(cursor));
+            page = learner.page(cursor, limit());
             LearnerCalls.givePage(cursor, page);
         } while (!LearnerCalls.isLast(page));
         // A learner that has restarted since it told the position may not have delivered that far again.
@@ -40,7 +40,7 @@ final class PageReads extends HttpReads {
     }
 
     private void readBackwards(LearnerCalls learner, Cursor cursor) throws IOException, InterruptedException {
-        JsonNode page = learner.get(path(cursor) + "&order=newest");
+        JsonNode page = learner.page(cursor, limit() + "&order=newest");
         List<JsonNode> values = page.required("values").valueStream().toList().reversed();
         String log = LearnerCalls.logOf(page, "logId");
         if (!values.isEmpty() && page.required("lastInstance").asLong() + 1 >= cursor.next().place().instance()) {
@@ -51,7 +51,7 @@ final class PageReads extends HttpReads {
         }
     }
 
-    private static String path(Cursor cursor) {
-        return "/api/values?" + cursor.query() + "&limit=" + (1 + User.draw(LIMIT_MAX));
+    private static String limit() {
+        return "&limit=" + (1 + User.draw(LIMIT_MAX));
     }
 }

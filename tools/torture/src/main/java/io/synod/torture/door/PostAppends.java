@@ -7,7 +7,9 @@ import io.synod.torture.application.Payload;
 import io.synod.torture.cluster.Entrances;
 import io.synod.torture.cluster.Entrances.Entrance;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,6 +21,11 @@ record PostAppends(Entrances entrances) implements WriteDoor.Way {
     @Override
     public List<Write> draw(Writes writes, Beat beat, @Nullable Mark read) {
         return beat.style() == Beat.Style.VALUES ? List.of() : List.of(writes.append(beat, read));
+    }
+
+    @Override
+    public Set<Beat.Style> styles() {
+        return EnumSet.of(Beat.Style.APPEND, Beat.Style.CONTEST);
     }
 
     @Override

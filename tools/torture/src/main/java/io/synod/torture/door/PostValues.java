@@ -7,7 +7,9 @@ import io.synod.torture.application.Payload;
 import io.synod.torture.cluster.Entrances;
 import io.synod.torture.cluster.Entrances.Entrance;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,11 @@ record PostValues(Entrances entrances) implements WriteDoor.Way {
     @Override
     public List<Write> draw(Writes writes, Beat beat, @Nullable Mark read) {
         return List.of(writes.value(beat));
+    }
+
+    @Override
+    public Set<Beat.Style> styles() {
+        return EnumSet.of(Beat.Style.VALUES);
     }
 
     @Override

@@ -39,7 +39,7 @@ final class SocketReads extends HttpReads {
             readFrames(open, cursor);
         } catch (IOException e) {
             close();
-            throw e instanceof TextSocket.ClosedException closed ? explain(from, closed) : e;
+            throw e instanceof TextSocket.ClosedException closed ? explain(from, cursor.next(), closed) : e;
         }
     }
 
@@ -57,11 +57,11 @@ final class SocketReads extends HttpReads {
         }
     }
 
-    private static IOException explain(LearnerCalls from, TextSocket.ClosedException closed) {
+    private static IOException explain(LearnerCalls from, Mark next, TextSocket.ClosedException closed) {
         String why = String.valueOf(closed.getMessage());
         return switch (closed.code) {
-            case 409, 4409 -> from.gone(true, why);
-            case 410, 4410 -> from.gone(false, why);
+            case 409, 4409 -> from.gone(true, next, why);
+            case 410, 4410 -> from.gone(false, next, why);
             case 429, 503, 1001, 1006, 1013, 4408, 4503 -> closed;
             default -> new CallFailure(Kind.WRONG, from.learner().name() + ": " + why);
         };

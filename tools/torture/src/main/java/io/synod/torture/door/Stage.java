@@ -4,6 +4,8 @@ import io.synod.cli.load.DeliveryStats;
 import io.synod.model.History;
 import io.synod.torture.application.Mark;
 import io.synod.torture.cluster.Entrances;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** What all doors of a run share. Thread-safe. */
@@ -26,6 +28,8 @@ public final class Stage {
     final History history;
     final Referee referee;
     final DeliveryStats deliveries;
+    final Beginnings beginnings;
+    private final Map<String, Runnable> awaited = new ConcurrentHashMap<>();
     private @Nullable Mark frontier;
     private volatile boolean hasForgotten;
 
@@ -35,6 +39,20 @@ public final class Stage {
         this.history = history;
         this.referee = referee;
         this.deliveries = deliveries;
+        this.beginnings = new Beginnings(entrances, referee);
+    }
+
+    /** Runs an action when a reader is first given the value with an id, on that reader's thread. */
+    void whenRead(String id, Runnable action) {
+        awaited.put(id, action);
+    }
+
+    /** Says that a reader was given the value with an id. */
+    void wasRead(String id) {
+        Runnable action = awaited.remove(id);
+        if (action != null) {
+            action.run();
+        }
     }
 
     /** Says that a reader of the whole log has got this far. */

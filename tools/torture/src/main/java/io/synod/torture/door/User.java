@@ -16,6 +16,7 @@ final class User {
     final String name;
     final Stage stage;
     final Tally tally;
+    final Proofs proofs = new Proofs();
     private volatile String lastFailure = "none";
 
     /** @param name has no blank, and differs from the names of all other users */

@@ -21,14 +21,19 @@ import tools.jackson.databind.JsonNode;
 final class WholeLogDoor implements Door {
 
     private static final int PAGE_VALUES_MAX = 2_000;
+    private static final String EARLIEST = "/api/values?from=earliest&limit=1";
     /** A learner in one of these states has stopped for good, and neither a new log nor new members explain that. */
     private static final Set<String> FAILED = Set.of("BELOW_TRIM", "HASH_DIFFERS", "TWO_VALUES", "STORE_FAILED");
 
     private record Reader(Cursor cursor, Deliveries.Sequence sequence) {}
 
+    /** In an epoch, a learner has delivered all before the end that the log had. */
+    private record Reached(Beginnings.Epoch epoch, Mark end) {}
+
     private final User user;
     private final Deliveries deliveries;
     private final Map<String, Reader> readers = new HashMap<>();
+    private final Map<String, Reached> reached = new HashMap<>();
     private volatile List<Long> delivered = List.of();
 
     WholeLogDoor(User user) {
@@ -82,6 +87,7 @@ final class WholeLogDoor implements Door {
             readers.put(learner.learner().name(), reader);
         }
         readPages(learner, reader);
+        Beginnings.Epoch epoch = user.stage.beginnings.epoch();
         Read asked = reader.cursor.ask();
         Mark end = learner.position();
         if (isBefore(reader.cursor.next(), end)) {
@@ -91,6 +97,38 @@ final class WholeLogDoor implements Door {
             throw new IOException("the pages end at " + reader.cursor.next() + ", and the position was " + end);
         }
         reader.cursor.endedLinearizable(asked);
+        if (learner.beginning() == null) {
+            noteBeginning(learner, reached.merge(learner.learner().name(), new Reached(epoch, end),
+                    (earlier, now) -> earlier.epoch.equals(now.epoch) ? earlier : now));
+        }
+    }
+
+    /** A learner has caught up only when it has stored more than it had to reach, so that no restart sets it back. */
+    private void noteBeginning(LearnerCalls learner, Reached since) throws IOException, InterruptedException {
+        JsonNode view = learner.get("/actuator/paxos").at("/roles/learner");
+        if (view.path("logId").asString("").equals(since.end.log())
+                && view.path("held").asLong(0) >= since.end.place().instance()) {
+            JsonNode page = learner.get(EARLIEST);
+            // A learner that has just restarted may not have opened its log yet.
+            if (page.required("lastInstance").asLong() >= since.end.place().instance()) {
+                user.stage.beginnings.caughtUp(learner.learner().name(),
+                        new Beginnings.Beginning(since.epoch, since.end.log(), firstOf(page)));
+            }
+        }
+    }
+
+    private static long firstOf(JsonNode page) {
+        return Math.max(1, page.required("firstInstance").asLong());
+    }
+
+    /** Reports a learner that has dropped instances which it had when it had caught up. */
+    private static void checkBeginning(LearnerCalls learner, JsonNode page) {
+        Beginnings.Beginning known = learner.beginning();
+        Stage stage = learner.user().stage;
+        if (known != null && firstOf(page) > known.firstInstance() && known.epoch().equals(stage.beginnings.epoch())) {
+            stage.referee.safety(learner.learner().name() + " had the log from instance " + known.firstInstance()
+                    + " on, has lost no store since, and now begins at instance " + firstOf(page));
+        }
     }
 
     private static boolean isBefore(Mark next, Mark end) {
@@ -99,10 +137,10 @@ final class WholeLogDoor implements Door {
 
     private Reader begin(LearnerCalls learner) throws IOException, InterruptedException {
         String name = learner.learner().name();
-        JsonNode page = learner.get("/api/values?from=earliest&limit=1");
-        long first = Math.max(1, page.required("firstInstance").asLong());
+        JsonNode page = learner.get(EARLIEST);
+        long first = firstOf(page);
         if (first > 1) {
-            var _ = learner.gone(false, "its log begins at instance " + first);
+            var _ = learner.gone(false, null, "its log begins at instance " + first);
         }
         return new Reader(new Cursor(user, user.name + " at " + name, Selection.ALL,
                 new Mark(LearnerCalls.logOf(page, "logId"), new Place(first, 0))),
@@ -112,8 +150,9 @@ final class WholeLogDoor implements Door {
     private void readPages(LearnerCalls learner, Reader reader) throws IOException, InterruptedException {
         JsonNode page;
         do {
-            page = learner.get("/api/values?" + reader.cursor.query() + "&limit=" + PAGE_VALUES_MAX);
+            page = learner.page(reader.cursor, "&limit=" + PAGE_VALUES_MAX);
             String log = LearnerCalls.logOf(page, "logId");
+            checkBeginning(learner, page);
             for (JsonNode value : page.required("values")) {
                 reader.sequence.delivered(new Mark(log, Http.placeOf(value)), value.required("session").asString(),
                         value.required("number").asLong(), value.required("value").asString());

@@ -8,7 +8,11 @@ import io.synod.torture.application.Outcome.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +40,21 @@ final class WriteDoor implements Door {
         List<Outcome> send(List<Write> writes, String log, Beat beat, int attempt)
                 throws IOException, InterruptedException;
 
+        /** Returns the styles in which this way writes. */
+        default Set<Beat.Style> styles() {
+            return EnumSet.allOf(Beat.Style.class);
+        }
+
         /** Ends the connection, if there is one. */
         default void close() {}
+    }
+
+    /** A kind of write for which the door must get an acknowledgement. */
+    private record Task(Beat.Style style, boolean hasKeys) {
+
+        String words() {
+            return style.name().toLowerCase(Locale.ROOT) + (hasKeys ? " with a key" : " without a key");
+        }
     }
 
     private static final int ATTEMPTS_MAX = 4;
@@ -46,16 +63,41 @@ final class WriteDoor implements Door {
     private final User user;
     private final Way way;
     private final Writes writes;
+    private final List<Task> tasks;
 
     WriteDoor(User user, Way way) {
         this.user = user;
         this.way = way;
         this.writes = new Writes(user.name);
+        this.tasks = way.styles().stream().flatMap(style -> Stream.of(new Task(style, false), new Task(style, true)))
+                .toList();
+        tasks.forEach(task -> user.proofs.require(task.words()));
     }
 
     @Override
     public boolean step() throws InterruptedException {
-        Beat beat = Beat.await();
+        return write(Beat.await());
+    }
+
+    /**
+     * Turns a beat to a task that is not done yet, if there is one. A slow writer may rightly lose every contest, so
+     * the writer gets seats of its own. An append stays an append, so the doors still make equally many appends.
+     */
+    private Beat forMissingTask(Beat common) {
+        List<String> missing = user.proofs.missing();
+        List<Task> due = tasks.stream().filter(task -> missing.contains(task.words())
+                && (task.style == Beat.Style.VALUES) == (common.style() == Beat.Style.VALUES)).toList();
+        if (due.isEmpty()) {
+            return common;
+        }
+        Task task = due.get(User.draw(due.size()));
+        return new Beat(common.number(), task.style, task.hasKeys, user.name);
+    }
+
+    /** Writes what is due at a beat, and returns whether a write was acknowledged. */
+    boolean write(Beat common) throws InterruptedException {
+        int round = user.proofs.round();
+        Beat beat = forMissingTask(common);
         Mark read = user.stage.frontier();
         String log = read == null ? "" : read.log();
         List<Write> open = way.draw(writes, beat, read);
@@ -75,6 +117,10 @@ final class WriteDoor implements Door {
                 }
             }
             open = again;
+        }
+        // An append has conditions only after the log has been read.
+        if (!acknowledged.isEmpty() && (read != null || beat.style() != Beat.Style.CONTEST)) {
+            user.proofs.done(new Task(beat.style(), beat.hasKeys()).words(), round);
         }
         if (!acknowledged.isEmpty() && beat.hasKeys() && User.draw(REPEAT_ONE_IN) == 0) {
             repeat(acknowledged.getFirst(), log, beat, attempt, era);

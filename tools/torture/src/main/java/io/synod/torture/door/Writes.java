@@ -77,8 +77,8 @@ final class Writes {
         }
         Write write = Write.of(values.toArray(Write.Value[]::new));
         if (contends && read != null) {
-            write = write.ifUnchanged(seat, read.place());
-            write = draw(4) == 0 ? write.ifUnchanged(beat.seat(2), read.place()) : write;
+            write = write.ifUnchanged(seat, read.place(), read.log());
+            write = draw(4) == 0 ? write.ifUnchanged(beat.seat(2), read.place(), read.log()) : write;
         }
         return keyed(beat, write);
     }

@@ -32,6 +32,13 @@ record Backup(Path directory, int learner, Continuation continues) {
         return directory.resolve("learner");
     }
 
+    /** @throws Breach if a log that was restored from this backup does not begin where the backup ends */
+    void requireContinuedBy(Continuation restored) {
+        if (!restored.log().equals(continues.log()) || restored.instance() != continues.instance()) {
+            throw new Breach("the log that was restored from " + this + " continues " + restored);
+        }
+    }
+
     /** Copies the learner's files into a data directory that is empty or missing. */
     void copyTo(Path data) {
         Path from = files(directory);

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries out the manual's procedures on a tortured cluster, and tells the history about the cluster's logs. A method
  * returns when its procedure is complete, and says in words what was done. It throws {@link Stall} if the procedure
- * does not come to its end. One thread calls the procedures, and any thread may ask about the logs.
+ * does not come to its end, and {@link Breach} if it keeps too little. One thread calls the procedures, and any thread
+ * may ask about the logs.
  */
 public final class Operator {
 
@@ -41,6 +42,8 @@ public final class Operator {
     /** The oldest backup comes first. */
     private final Deque<Backup> backups = new ArrayDeque<>();
     private int backupsMade;
+    /** The last instance that the present log took over. */
+    private long inherited;
     private @Nullable Backup restored;
     private volatile boolean recovering;
 
@@ -99,11 +102,14 @@ public final class Operator {
     /** Makes a backup, and deletes the oldest backup if there are many. */
     public String backUp() {
         Path directory = hosts.cluster().directory().resolve("backups").resolve("backup-" + ++backupsMade);
-        backups.addLast(newLogs.backUp(directory));
+        Holdings before = holdings();
+        Backup backup = newLogs.backUp(directory);
+        before.requireKept(backup.learner(), backup.continues(), directory.getFileName().toString());
+        backups.addLast(backup);
         if (backups.size() > BACKUPS_KEPT) {
             delete(backups.removeFirst());
         }
-        return "made " + backups.getLast();
+        return "made " + backup;
     }
 
     private static void delete(Backup backup) {
@@ -120,10 +126,16 @@ public final class Operator {
      * @param hung the processes that hang from before the loss until the new log takes values
      */
     public String recover(List<ServiceName> lost, List<ServiceName> hung) {
-        return beginLog(hung, () -> {
+        awaitHealth();
+        Holdings before = holdings();
+        Continuation former = beginLog(hung, () -> {
             hosts.kill(lost).forEach(hosts::wipe);
             return newLogs.recover(lost);
         });
+        hosts.present().stream().filter(service -> service.type() != NodeType.CLIENT)
+                .filter(member -> member.type().hosts(RoleType.LEARNER) && !lost.contains(member))
+                .forEach(survivor -> before.requireKept(survivor.id(), former, "what the recovery took over"));
+        return words(former);
     }
 
     /** Restores the newest backup, as {@link #recover} recovers. */
@@ -148,11 +160,13 @@ public final class Operator {
         if (hosts.mayLackBeginning(source.toString())) {
             hosts.present().stream().filter(service -> service.type().hosts(RoleType.LEARNER)).forEach(hosts::forgets);
         }
-        return "restored " + backup.directory().getFileName() + "; " + beginLog(hung, () -> newLogs.restore(backup));
+        awaitHealth();
+        Continuation former = beginLog(hung, () -> newLogs.restore(backup));
+        backup.requireContinuedBy(former);
+        return "restored " + backup.directory().getFileName() + "; " + words(former);
     }
 
-    private String beginLog(List<ServiceName> hung, Supplier<Continuation> procedure) {
-        awaitHealth();
+    private Continuation beginLog(List<ServiceName> hung, Supplier<Continuation> procedure) {
         recovering = true;
         history.recovering();
         hung.forEach(service -> hosts.cluster().signal(service, "STOP"));
@@ -161,12 +175,21 @@ public final class Operator {
             String log = awaitNewLog();
             history.recovered(log, former.log().toString(), former.instance());
             logs.add(log);
+            inherited = former.instance();
             recovering = false;
             Pause.millis(hung.isEmpty() ? 0 : OVERSLEEP_MILLIS);
-            return "log " + log + " continues " + former.log() + " after instance " + former.instance();
+            return former;
         } finally {
             hung.forEach(service -> hosts.cluster().signal(service, "CONT"));
         }
+    }
+
+    private String words(Continuation former) {
+        return "log " + logs.getLast() + " continues " + former.log() + " after instance " + former.instance();
+    }
+
+    private Holdings holdings() {
+        return Holdings.of(hosts.cluster().survey(), logs.getLast(), inherited);
     }
 
     private String awaitNewLog() {

@@ -2,12 +2,14 @@ package io.synod.torture.door;
 
 import static io.synod.torture.door.Scene.LOG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.model.Place;
 import io.synod.model.Promise;
 import io.synod.model.Read;
 import io.synod.model.Selection;
 import io.synod.model.Write;
+import io.synod.torture.application.CallFailure;
 import io.synod.torture.application.Mark;
 import io.synod.torture.application.Outcome;
 import io.synod.torture.application.Outcome.Kind;
@@ -65,6 +67,24 @@ class RecordingTests {
         cursor.returned(at("second", 2), "b");
         assertThat(scene.broken()).isEmpty();
         assertThat(cursor.query()).isEqualTo("from=2:1&log=second");
+    }
+
+    @Test
+    void aLogThatGoesOnAtAPlaceWhichItHasNotInheritedIsSeen() {
+        acknowledge("a", 1);
+        acknowledge("dropped", 2);
+        cursor.returned(at(LOG, 1), "a");
+        cursor.returned(at(LOG, 2), "dropped");
+        scene.history.recovering();
+        scene.history.recovered("second", LOG, 1);
+        cursor.reached(at("second", 3));
+        assertThat(scene.broken()).containsExactly(Promise.ONE_LOG);
+    }
+
+    @Test
+    void aCompleteAnswerThatIsNoJsonIsWrong() {
+        assertThatThrownBy(() -> Http.parse("<html>")).isInstanceOfSatisfying(CallFailure.class,
+                failure -> assertThat(failure.kind()).isEqualTo(Kind.WRONG));
     }
 
     @ParameterizedTest

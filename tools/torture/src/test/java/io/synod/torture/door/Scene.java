@@ -19,6 +19,7 @@ final class Scene implements Entrances, Stage.Referee {
     final List<String> findings = new ArrayList<>();
     final User user = new User("user", new Stage(this, history, this, new DeliveryStats()), new Tally());
     int era;
+    int losses;
 
     Scene() {
         history.firstLog(LOG);
@@ -70,6 +71,11 @@ final class Scene implements Entrances, Stage.Referee {
 
     @Override
     public boolean mayLackBeginning(String reader) {
-        return false;
+        return losses > 0;
+    }
+
+    @Override
+    public int losses() {
+        return losses;
     }
 }
