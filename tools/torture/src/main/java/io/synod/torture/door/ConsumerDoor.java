@@ -6,6 +6,7 @@ import io.synod.torture.application.CallFailure;
 import io.synod.torture.application.Outcome;
 import io.synod.torture.door.Tally.Count;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -19,26 +20,34 @@ final class ConsumerDoor implements Door {
     /** A reader's own place is gone at most once after a restore. If it is gone again, so is the consumer's place. */
     private static final int GONE_IN_A_ROW_MAX = 5;
     private static final String TASK = "a result that a reader finds in the log";
-    private static final int YIELD_ONE_IN = 10;
-    private static final long YIELD_MILLIS = 1_500;
 
     private final User user;
     private final Host host;
     private final AtomicInteger generation;
+    private final List<Proofs> readers;
     private Write.@Nullable Value result;
     private int goneInARow;
     private long number;
 
-    /** @param generation counts the consumers whose places were lost; all readers share it */
-    ConsumerDoor(User user, Host host, AtomicInteger generation) {
+    /**
+     * @param generation counts the consumers whose places were lost; all readers share it
+     * @param readers has the proofs of all readers; this reader adds its own before any reader takes a step
+     */
+    ConsumerDoor(User user, Host host, AtomicInteger generation, List<Proofs> readers) {
         this.user = user;
         this.host = host;
         this.generation = generation;
+        this.readers = readers;
         user.proofs.require(TASK);
+        readers.add(user.proofs);
     }
 
     @Override
     public boolean step() throws IOException, InterruptedException {
+        // A slow reader may rightly lose every race, so a reader that has done its task waits for the others.
+        if (user.proofs.missing().isEmpty() && readers.stream().anyMatch(reader -> !reader.missing().isEmpty())) {
+            return false;
+        }
         int present = generation.get();
         Write.Consumer consumer = new Write.Consumer("worker-" + present, Selection.of(Writes.JOBS));
         Write.Value given = result;
@@ -75,9 +84,9 @@ final class ConsumerDoor implements Door {
         User.pause(RESTART_MILLIS);
     }
 
-    /** A reader that has written a result now and then lets the other reader win, however slow that reader is. */
+    /** The random pause before each result also keeps the faster reader from winning every time. */
     @Override
     public long pauseMillis() {
-        return user.proofs.missing().isEmpty() && User.draw(YIELD_ONE_IN) == 0 ? YIELD_MILLIS : 60;
+        return 60;
     }
 }

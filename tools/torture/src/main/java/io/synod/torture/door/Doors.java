@@ -22,6 +22,7 @@ public final class Doors implements AutoCloseable {
     private final List<DoorThread> threads = new ArrayList<>();
     private final List<LocalApplication> connections = new ArrayList<>();
     private final AtomicInteger consumerGeneration = new AtomicInteger();
+    private final List<Proofs> consumerReaders = new ArrayList<>();
     private final AtomicReference<Runnable> askLastHolder = new AtomicReference<>(() -> {});
     private final User wholeReader;
     private final WholeLogDoor wholeLog;
@@ -90,7 +91,8 @@ public final class Doors implements AutoCloseable {
         add(kind + " follows", name + "-follow",
                 user -> new ReadDoor(user, selection(turn + 1, turn), 300, new LibraryReads(user, host, true)));
         if (turn < CONSUMER_READERS) {
-            add(kind + " consumer", name + "-consumer", user -> new ConsumerDoor(user, host, consumerGeneration));
+            add(kind + " consumer", name + "-consumer",
+                    user -> new ConsumerDoor(user, host, consumerGeneration, consumerReaders));
         }
         boolean restarts = turn % 2 == 1;
         add(kind + " register", name + "-register", user -> new RegisterDoor(user, host, new Restarts(restarts)));

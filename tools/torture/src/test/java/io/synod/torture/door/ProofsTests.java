@@ -10,6 +10,7 @@ import io.synod.torture.application.Mark;
 import io.synod.torture.application.Outcome;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ class ProofsTests {
     void aConsumerHasWorkedWhenAReaderFindsOneOfItsNewResults() throws IOException, InterruptedException {
         Application givesJobs = (Application) Proxy.newProxyInstance(Application.class.getClassLoader(),
                 new Class<?>[] {Application.class}, (_, _, _) -> "job");
-        ConsumerDoor door = new ConsumerDoor(user, () -> givesJobs, new AtomicInteger());
+        ConsumerDoor door = new ConsumerDoor(user, () -> givesJobs, new AtomicInteger(), new ArrayList<>());
         Cursor reader = new Cursor(user, "reader", Selection.ALL, START);
         assertThat(door.step()).isTrue();
         user.proofs.forget();
