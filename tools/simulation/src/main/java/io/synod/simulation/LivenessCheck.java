@@ -6,11 +6,14 @@ import io.synod.learner.LearnerView;
 import io.synod.proposer.MembersView;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.check.DecidedLog;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.world.Host;
@@ -18,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** How a healed cluster must make progress (rule L1), or halt where too many acceptors forgot what they knew (S10). */
@@ -84,6 +88,26 @@ final class LivenessCheck {
         IntPredicate absent = id -> (settings.layout().replicas() && gone.test(id)) || isHung(RoleType.ACCEPTOR, id);
         return Arrays.stream(acceptorStores.neededMemberships())
                 .allMatch(instance -> acceptorStores.spare(instance, absent) >= 0);
+    }
+
+    /**
+     * Whether the level has timestamps, and a majority of the acceptors vote and have clocks that agree (rule C1). The
+     * clock of acceptor 0 agrees with no other clock. An acceptor that hangs counts, because it will wake up.
+     */
+    boolean canHaveTime() {
+        long start = checker.log().decided().members().newestStart();
+        int acceptors = checker.members().acceptorIds().count();
+        long agreeing = hosts.stream().filter(host -> isMember(host, RoleType.ACCEPTOR) && host.isUp()
+                && acceptorStores.isIntact(host.id(), start) && (host.id() != 0 || acceptors == 1)).count();
+        return checker.level() >= Levels.LINKS && agreeing > acceptors / 2;
+    }
+
+    /** Whether the log could have a time, but has none in any instance after the given one. */
+    boolean lacksTimeAfter(long instance) {
+        DecidedLog log = checker.log().decided();
+        return canHaveTime() && LongStream.rangeClosed(instance + 1, log.watermark())
+                .allMatch(later -> LogEntry.Timestamp.millisOf(LogEntry.Timestamp.stampOf(log.decided(later)))
+                        == LogEntry.Timestamp.NONE);
     }
 
     private boolean isHung(RoleType role, int id) {

@@ -1,6 +1,7 @@
 package io.synod.simulation;
 
 import io.synod.protocol.Mixing;
+import io.synod.simulation.call.LastConsumer;
 import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Options;
@@ -9,6 +10,7 @@ import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Trace;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,14 +71,18 @@ public final class Simulation {
             pass(HEALTHY_LOAD_NANOS);
             cluster.restUsers();
             await("an outcome for each value, and an answer for each read", cluster.liveness()::openCalls);
-            await("the calls of applications", cluster.workload()::openCalls, COPY_PATIENCE_NANOS);
-            cluster.submit(1);
-            await("the probes' outcomes, one leader, and level learners", cluster.liveness()::obstacle);
+            await("the calls of applications", cluster.workload()::openCalls, COPY_PATIENCE_NANOS,
+                    cluster::delivered);
+            boolean isSettled = probe("the probes' outcomes, one leader, and level learners");
             cluster.liveness().checkEnd();
             if (cluster.recoverIfHalted()) {
                 pass(2 * HEALTHY_LOAD_NANOS);
-                cluster.submit(1);
-                await("a recovery of the halted cluster", cluster.liveness()::obstacle);
+                isSettled = probe("a recovery of the halted cluster");
+            }
+            if (isSettled) {
+                for (LastConsumer consumer : cluster.workload().startLastConsumers()) {
+                    await("a consumer's results", consumer::obstacle, 2 * PATIENCE_NANOS, consumer::progress);
+                }
             }
             cluster.workload().judge();
         } catch (RunFailure found) {
@@ -107,28 +113,50 @@ public final class Simulation {
         }
     }
 
-    private void await(String what, Supplier<@Nullable String> obstacle) {
-        await(what, obstacle, PATIENCE_NANOS);
+    /** Submits a value through each client, and returns whether the cluster has settled and can make progress. */
+    private boolean probe(String what) {
+        long before = cluster.decided();
+        cluster.submit(1);
+        return await(what, cluster.liveness()::obstacle) && cluster.liveness().isProgressDemanded()
+                && await("the log's time", () -> missingTime(before), PATIENCE_NANOS, () -> 0);
     }
 
-    /** Waits until there is no obstacle left; the wait starts again with every value that is delivered. */
-    private void await(String what, Supplier<@Nullable String> obstacle, long patienceNanos) {
+    /** A leader may not have heard all clocks yet when the first probes come, so further probes follow. */
+    private @Nullable String missingTime(long after) {
+        if (!cluster.liveness().lacksTimeAfter(after)) {
+            return null;
+        }
+        cluster.submit(1);
+        return "C1: a majority of the clocks agree, but no instance after " + after + " has a timestamp";
+    }
+
+    private boolean await(String what, Supplier<@Nullable String> obstacle) {
+        return await(what, obstacle, PATIENCE_NANOS, cluster::delivered);
+    }
+
+    /**
+     * Waits until there is no obstacle left. The wait starts again whenever {@code progress} rises.
+     *
+     * @return false if an obstacle is left in a cluster of which no progress is demanded
+     */
+    private boolean await(String what, Supplier<@Nullable String> obstacle, long patienceNanos, LongSupplier progress) {
         long untilNanos = events.nowNanos() + patienceNanos;
-        long delivered = cluster.delivered();
+        long reached = progress.getAsLong();
         String last = obstacle.get();
         while (last != null) {
             if (events.nowNanos() >= untilNanos) {
                 if (cluster.liveness().isProgressDemanded()) {
                     throw RunFailure.liveness("waited %d s for %s: %s", patienceNanos / SECOND, what, last);
                 }
-                return;
+                return false;
             }
             pass(POLL_NANOS);
             last = obstacle.get();
-            if (cluster.delivered() > delivered) {
-                delivered = cluster.delivered();
+            if (progress.getAsLong() > reached) {
+                reached = progress.getAsLong();
                 untilNanos = events.nowNanos() + patienceNanos;
             }
         }
+        return true;
     }
 }

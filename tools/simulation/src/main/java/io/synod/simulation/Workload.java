@@ -12,6 +12,7 @@ import io.synod.simulation.application.Applications;
 import io.synod.simulation.call.AppendMaker;
 import io.synod.simulation.call.Application;
 import io.synod.simulation.call.ClientHost;
+import io.synod.simulation.call.LastConsumer;
 import io.synod.simulation.call.LearnerDesk;
 import io.synod.simulation.call.LogWitness;
 import io.synod.simulation.call.Reads;
@@ -43,6 +44,7 @@ final class Workload implements ClusterListener {
     private final Options options;
     private final Cluster cluster;
     private final EventQueue events;
+    private final SeededRandom random;
     private final ClientHost.Shared shared;
     private final Writes writes;
     private final Reads reads;
@@ -56,6 +58,7 @@ final class Workload implements ClusterListener {
         this.options = options;
         this.cluster = cluster;
         this.events = events;
+        this.random = random;
         History history = cluster.history();
         LearnerDesk learners = new LearnerDesk(cluster.learnerStores().http());
         this.shared = new ClientHost.Shared(events, history, cluster.checker().log(), learners, roles,
@@ -88,10 +91,23 @@ final class Workload implements ClusterListener {
     /** Puts programs with replicated objects and locks on the hosts of all clients. */
     void addPrograms(Roles roles, Checks checks, FaultCounters faults, Trace trace, SeededRandom random) {
         Applications.install(new Applications.Shared(options.applications(), options.load().deadlineNanos(), roles,
-                events, cluster.learnerStores().http(), cluster.checker(), checks, faults, trace), clients,
-                options.members().formingLevel() == Levels.OWN.highest(), random);
+                events, cluster.learnerStores().http(), cluster.checker(), () -> cluster.liveness().canHaveTime(),
+                checks,
+                faults, trace), clients, options.members().formingLevel() == Levels.OWN.highest(), random);
         cluster.listen(new Outages(events, random.fork("outages"), options.applications().outageNanosMean(), cluster,
                 faults, trace));
+    }
+
+    /** Starts each consumer once more on some host, if the run and the log have streams. All others must rest. */
+    List<LastConsumer> startLastConsumers() {
+        if (options.load().streams() == 0 || !cluster.checker().log().hasStreams()) {
+            return List.of();
+        }
+        SeededRandom own = random.fork("last consumers");
+        return StreamConsumer.ALL.stream()
+                .map(consumer -> new LastConsumer(clients.get(own.between(0, clients.size() - 1)), consumer, shared,
+                        reads, writes, cluster.checker(), own.fork(consumer.name())))
+                .toList();
     }
 
     /** The users of the clients, by id. */

@@ -7,6 +7,7 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
@@ -39,6 +40,23 @@ public final class ProposerMutants {
                 return false;
             }
         });
+    }
+
+    /** It uses only the readings of one acceptor's clock, so the log of several acceptors never has a time. */
+    public static Roles readsOneClock() {
+        return new Roles() {
+            @Override
+            public Proposer proposer(ProposerSettings settings, long incarnation, RandomGenerator random) {
+                return new Proposer(settings, incarnation, random) {
+                    @Override
+                    public void onMessage(Sender from, Message message, long nowNanos, Effects out) {
+                        if (!(message instanceof ClockReading) || from.id() == 0) {
+                            super.onMessage(from, message, nowNanos, out);
+                        }
+                    }
+                };
+            }
+        };
     }
 
     /** Of two reported batches it proposes the one of the lower ballot. */

@@ -42,6 +42,7 @@ class MutantTests {
             Map.entry("goes below the smaller quorum after a change", 55),
             Map.entry("lets an append reach another log", 12),
             Map.entry("trusts positions of another log", 26),
+            Map.entry("invents a stored position", 3),
             Map.entry("submits an unknown append again", 10));
 
     static Stream<Arguments> mutants() {
@@ -121,6 +122,7 @@ class MutantTests {
                         SubmissionMutants.trustsPositionsOfAnotherLog()),
                 mutant("skips a value after a failed condition", Mix.STREAMS, 50,
                         ConsumerMutants.skipsAValueAfterAFailedCondition()),
+                mutant("invents a stored position", Mix.STREAMS, 50, ConsumerMutants.inventsAStoredPosition()),
                 mutant("takes the turn of a key for its place", Mix.SESSIONS, 50,
                         ClientMutants.takesTheTurnOfAKeyForItsPlace()),
                 mutant("calls the unknown refused", Mix.DUELS, 50, ClientMutants.callsTheUnknownRefused()));

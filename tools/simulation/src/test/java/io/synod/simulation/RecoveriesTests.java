@@ -73,7 +73,8 @@ class RecoveriesTests {
                         NodeMutants.followsOnlyItsSuccessor()),
                 Arguments.of("follows only a majority", any, "stays with the former log",
                         NodeMutants.followsOnlyAMajority()),
-                Arguments.of("does not wait for the time", bound, "C2:", ProposerMutants.doesNotWaitForTheTime()));
+                Arguments.of("does not wait for the time", bound, "C2:", ProposerMutants.doesNotWaitForTheTime()),
+                Arguments.of("reads one clock", bound, "for the log's time", ProposerMutants.readsOneClock()));
         Arguments quick =
                 Arguments.of("forms a new log at the oldest level", bound, "M17:", formsANewLogAtTheOldestLevel());
         return Stream.concat(Stream.of(quick), Seeds.areAllRun() ? slow : Stream.empty());

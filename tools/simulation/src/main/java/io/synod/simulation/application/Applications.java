@@ -11,6 +11,7 @@ import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Puts the programs of a run on the clients' hosts. */
 public final class Applications {
@@ -19,9 +20,11 @@ public final class Applications {
      * What all programs of a run share.
      *
      * @param deadlineNanos how long a call waits for a copy that makes no progress
+     * @param canHaveTime whether the level and the clocks of the healed cluster give the log a time
      */
     public record Shared(ApplicationOptions options, long deadlineNanos, ObjectMachines machines, EventQueue events,
-            LearnerHttp http, ClusterChecker checker, Checks checks, FaultCounters faults, Trace trace) {}
+            LearnerHttp http, ClusterChecker checker, BooleanSupplier canHaveTime, Checks checks, FaultCounters faults,
+            Trace trace) {}
 
     private Applications() {}
 

@@ -130,9 +130,10 @@ final class RegisterProgram extends Program {
         public void examine(Runnable passed) {
             Runnable again = () -> process.after(AGAIN_NANOS, () -> examine(passed));
             update(() -> query(() -> copy.local(Register::reminders, left -> {
-                // Without a time no timer fires, and a migration may be put off.
                 boolean isSettled = Results.valueOf(left, Integer.class) == 0 && copy.activeVersion() == version;
-                (isSettled || !check().hasTime() ? passed : again).run();
+                // Without a time no timer fires, and a migration may be put off.
+                boolean isInOrder = check().hasTime() ? isSettled : !process.shared().canHaveTime().getAsBoolean();
+                (isInOrder ? passed : again).run();
             }, _ -> again.run()), again), again);
         }
 

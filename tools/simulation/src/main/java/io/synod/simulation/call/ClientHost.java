@@ -42,7 +42,7 @@ public final class ClientHost {
         this.random = random;
     }
 
-    /** Adds an application, before the host starts for the first time. */
+    /** Adds an application. It is told only of the lives of the host that begin later. */
     public void add(Application application) {
         applications.add(application);
     }

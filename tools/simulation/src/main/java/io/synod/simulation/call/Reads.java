@@ -58,6 +58,9 @@ public final class Reads implements ClusterListener {
     void read(ClientHost host, int learner, Selection selection, @Nullable Position from, boolean isLinearizable,
             Consumer<Answer<Page>> then) {
         Read read = history.read("a reader at " + host.host() + " of learner " + learner, selection);
+        if (from != null) {
+            read.naming(from.log().toString());
+        }
         learners.call(host.host(), learner, _ -> isLinearizable,
                 service -> page(service.log(), selection, from, isLinearizable), answer -> {
                     if (answer instanceof Answer.Ok<Page>(Page page)) {

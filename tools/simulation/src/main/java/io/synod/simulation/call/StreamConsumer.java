@@ -37,6 +37,7 @@ public final class StreamConsumer implements Application {
     public static final List<Write.Consumer> ALL = List.of(new Write.Consumer("first", Selection.of("s1*")),
             new Write.Consumer("second", Selection.of("s2", "s3")));
 
+    private static final double CONDITION_SHARE = 0.2;
     private static final long RESTART_NANOS_MEAN = 1_000_000_000L;
 
     /** The close code with which a learner says that retention has dropped a position. */
@@ -50,6 +51,9 @@ public final class StreamConsumer implements Application {
     private final SeededRandom random;
     private boolean isRunning;
     private boolean closed;
+    private double conditionShare = CONDITION_SHARE;
+    private int resultsOfOneRun;
+    private String lastEnd = "no run has ended";
 
     public StreamConsumer(ClientHost host, Write.Consumer consumer, CallMachines machines, Reads reads, Writes writes,
             SeededRandom random) {
@@ -82,14 +86,37 @@ public final class StreamConsumer implements Application {
         return isRunning && reads.isAnyLearnerDelivering() ? this + " has not ended" : null;
     }
 
+    /** Starts a consumer whose results have no conditions, so that a healed cluster must take each of them. */
+    void startWithoutConditions() {
+        conditionShare = 0;
+        host.after(0, this::run);
+    }
+
+    /** Returns the highest number of results that the log has acknowledged to one run. */
+    int resultsOfOneRun() {
+        return resultsOfOneRun;
+    }
+
+    /** Says why the last run has ended. */
+    String lastEnd() {
+        return lastEnd;
+    }
+
+    private void runAgainAfter(Object cause) {
+        lastEnd = "the last run has ended after " + cause;
+        runLater();
+    }
+
     private void runLater() {
         isRunning = false;
-        host.after(1 + random.exponential(RESTART_NANOS_MEAN), () -> {
-            if (!closed) {
-                isRunning = true;
-                host.calls(0).requireStreams(this::askPosition, _ -> runLater());
-            }
-        });
+        host.after(1 + random.exponential(RESTART_NANOS_MEAN), this::run);
+    }
+
+    private void run() {
+        if (!closed) {
+            isRunning = true;
+            host.calls(0).requireStreams(this::askPosition, this::runAgainAfter);
+        }
     }
 
     private void askPosition() {
@@ -99,7 +126,7 @@ public final class StreamConsumer implements Application {
             if (answer instanceof LearnerAnswer.Found found) {
                 new Run(positionOf(found.findings().log(), found.findings().consumers().getFirst())).start();
             } else {
-                runLater();
+                runAgainAfter(answer);
             }
         });
     }
@@ -126,6 +153,8 @@ public final class StreamConsumer implements Application {
         private @Nullable Position read;
         private Reads.@Nullable Entry polled;
         private @Nullable Result result;
+        private @Nullable AppendOutcome lastOutcome;
+        private int results;
 
         Run(@Nullable Position stored) {
             this.read = stored;
@@ -143,7 +172,8 @@ public final class StreamConsumer implements Application {
                 case Step.Handle<Position> handle -> host.after(handle.pauseNanos(), this::handle);
                 case Step.AskReached<Position> _ -> take(machine.onReached(reached(), host.nowNanos()));
                 case Step.Move<Position> move -> host.after(move.pauseNanos(), () -> move(move));
-                case Step.Fail<Position> _, Step.End<Position> _ -> runLater();
+                case Step.Fail<Position> _, Step.End<Position> _ ->
+                        runAgainAfter(Objects.requireNonNullElse(lastOutcome, "no move"));
             }
         }
 
@@ -190,8 +220,8 @@ public final class StreamConsumer implements Application {
                 failover.onEnded(new Disconnection(code, failed.detail()), learners, String.valueOf(read),
                         host.nowNanos());
                 pollNothingAfter(TimeUnit.MILLISECONDS.toNanos(failover.nextPauseMillis()));
-            } catch (Failure.LogGone _) {
-                runLater();
+            } catch (Failure.LogGone gone) {
+                runAgainAfter(gone);
             }
         }
 
@@ -203,7 +233,8 @@ public final class StreamConsumer implements Application {
         private void handle() {
             Reads.Entry input = Objects.requireNonNull(polled);
             result = new Result(writes.newId(), input.id(),
-                    random.chance(0.2) ? List.of(new AtomicAppend.Condition("s4", input.place())) : List.of());
+                    random.chance(conditionShare) ? List.of(new AtomicAppend.Condition("s4", input.place()))
+                            : List.of());
             take(machine.onHandled(true, host.nowNanos()));
         }
 
@@ -214,7 +245,13 @@ public final class StreamConsumer implements Application {
                     ? withResult(Objects.requireNonNull(result), moves, move.to().log())
                     : new Writes.Append(AtomicAppend.of(false, List.of(), moves, List.of()), null, move.to().log(),
                             null);
-            writes.append(host.calls(0), StreamConsumer.this.toString(), append, outcome -> take(after(outcome)));
+            writes.append(host.calls(0), StreamConsumer.this.toString(), append, outcome -> {
+                lastOutcome = outcome;
+                if (move.withResult() && outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
+                    resultsOfOneRun = Math.max(resultsOfOneRun, ++results);
+                }
+                take(after(outcome));
+            });
         }
 
         private Writes.Append withResult(Result made, List<AtomicAppend.Move> moves, LogId log) {

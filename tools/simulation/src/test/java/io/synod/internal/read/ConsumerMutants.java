@@ -1,5 +1,7 @@
 package io.synod.internal.read;
 
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
 import io.synod.simulation.Roles;
 import io.synod.simulation.call.Position;
 import io.synod.submission.ConsumerPace;
@@ -9,6 +11,17 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumerMutants {
 
     private ConsumerMutants() {}
+
+    /** A new consumer takes the log's beginning for its stored position, so each run fails at its first move. */
+    public static Roles inventsAStoredPosition() {
+        return new Roles() {
+            @Override
+            public ConsumerMachine<Position> consumer(@Nullable Position stored, ConsumerPace pace, long nowNanos) {
+                return Roles.super.consumer(stored == null ? new Position(LogId.UNKNOWN, new Place(1, 0)) : stored,
+                        pace, nowNanos);
+            }
+        };
+    }
 
     /** After a failed condition the consumer goes on with the next value. */
     public static Roles skipsAValueAfterAFailedCondition() {
