@@ -93,6 +93,22 @@ class CallbacksTests {
         assertThat(run).containsExactly("late");
     }
 
+    @Test
+    void whatATaskHandsOverAfterTheEndRunsAfterThatTaskAndNotInsideIt() throws InterruptedException {
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        Callbacks callbacks = new Callbacks();
+        callbacks.execute(() -> thread.complete(Thread.currentThread()));
+        Thread ended = thread.join();
+        callbacks.close();
+        ended.join();
+        List<String> run = new ArrayList<>();
+        callbacks.execute(() -> {
+            callbacks.execute(() -> run.add("inner"));
+            run.add("outer");
+        });
+        assertThat(run).containsExactly("outer", "inner");
+    }
+
     private static void awaitUninterruptibly(CountDownLatch latch) {
         try {
             latch.await();
