@@ -87,7 +87,8 @@ final class SubmitTally {
             case TOO_LARGE -> "it exceeds the largest value that is allowed (paxos.limits.value-bytes-max)";
             case MALFORMED -> "the proposers did not understand it; does the cluster run another version?";
             case NOT_SENT -> opened
-                    ? "the values before it were not delivered before the deadline"
+                    ? "the values before it were not delivered before the deadline, or the cluster has changed to"
+                            + " another log"
                     : "the cluster did not open a session before the deadline; 'synod status' says what runs";
             case QUEUE_FULL -> "too many values waited at the client";
             case NOT_RUNNING -> "the client has stopped";

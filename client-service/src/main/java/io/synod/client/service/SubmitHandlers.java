@@ -194,7 +194,8 @@ final class SubmitHandlers {
             case QUEUE_FULL -> overloaded("Too many values wait at this client.");
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
-            case NOT_SENT -> notSubmitted(reason.name(), "It was not sent until the deadline.");
+            case NOT_SENT -> notSubmitted(reason.name(),
+                    "It could not be sent before the deadline, or the cluster has changed to another log.");
             case NOT_RUNNING -> notSubmitted(reason.name(), "This client does not run: " + detail);
             case CONFLICT -> notSubmitted(reason.name(), "A condition does not hold.");
             case SESSION_ENDED -> notSubmitted(reason.name(), "The client's session ended before it was delivered.");

@@ -97,7 +97,8 @@ public sealed class Failure extends RuntimeException {
             case QUEUE_FULL -> "too many values are waiting in this process; the value is not in the log";
             case NO_LEADER -> untilDeadline("no proposer led");
             case OVERLOADED -> untilDeadline("proposers or acceptors had no room");
-            case NOT_SENT -> untilDeadline("nobody answered");
+            case NOT_SENT -> "it could not be sent before the deadline, or the cluster has changed to another log;"
+                    + " the value is not in the log";
             case SESSION_ENDED -> untilDeadline("the session ended");
             case MALFORMED ->
                     untilDeadline("the proposers did not understand this library; it may be newer than they are");

@@ -218,6 +218,9 @@ final class CopyWatch {
 
     private String whyLate(long now) {
         boolean hangs = phase == CopyEntries.Phase.RUNNING && now - stepNanos > deadlineNanos / 2;
-        return hangs ? "the command at " + entries.position() + " has not returned" : "nobody answered";
+        if (hangs) {
+            return "the command at " + entries.position() + " has not returned";
+        }
+        return awaitsEndOfOtherLog() ? "the cluster has changed to another log" : "nobody answered";
     }
 }
