@@ -85,7 +85,7 @@ public final class CopyCalls {
         Failure failure = Failure.of(outcome);
         if (outcome instanceof ValueOutcome.Decided decided) {
             call.decided(decided.log(), decided.instance());
-            failure = progress.hasLeft(decided.log()) ? ofFormerLog() : machine.whyUnanswered(decided.instance());
+            failure = progress.hasLeft(decided.log()) ? ofFormerLog() : machine.onCommandDecided(decided);
         }
         if (failure != null) {
             fail(number, failure);
@@ -119,11 +119,6 @@ public final class CopyCalls {
 
     private void reach(LogId log, long instance) {
         boolean isOtherLog = !log.equals(progress.log());
-        if (isOtherLog && progress.log().isKnown() && progress.applied() == 0) {
-            // The copy has dropped its state, so no learner has confirmed that the new log continues that state.
-            gate.failBefore(nanoTime.getAsLong(),
-                    notSent("this copy has replaced its state of log " + progress.log() + " by that of log " + log));
-        }
         progress.reach(log, instance);
         if (isOtherLog) {
             calls.forEach((number, call) -> {

@@ -109,7 +109,12 @@ final class CopyEntries implements ObjectMachine.Observer {
         return applied;
     }
 
-    /** Returns the log of that instance; unknown before anything was applied. */
+    /** Returns the last instance of which any entry was applied; 0 for none. */
+    long lastBegun() {
+        return Math.max(instance, applied);
+    }
+
+    /** Returns the log of these instances; unknown before anything was applied. */
     LogId appliedLog() {
         return appliedLog;
     }
@@ -161,7 +166,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         checks.onRestart();
         // This copy's reports may come to it within the snapshot.
         parts.agreement().reported(Long.MAX_VALUE, parts.nowNanos());
-        replayed = Math.max(replayed, Math.max(instance, applied));
+        replayed = Math.max(replayed, lastBegun());
         if (applied != 0) {
             applied = 0;
             parts.emit(new CopyEffect.Applied(appliedLog, 0));

@@ -29,6 +29,7 @@ final class CopyLoading {
 
     private final CopyParts parts;
     private final CopyEntries entries;
+    private final Continuity continuity;
     private long beganNanos;
     private boolean hasRun;
     private boolean isReading;
@@ -41,9 +42,10 @@ final class CopyLoading {
 
     private volatile long restored;
 
-    CopyLoading(CopyParts parts, CopyEntries entries) {
+    CopyLoading(CopyParts parts, CopyEntries entries, Continuity continuity) {
         this.parts = parts;
         this.entries = entries;
+        this.continuity = continuity;
     }
 
     /** Returns the instance of the snapshot that this copy restored last; 0 for none. Any thread may call it. */
@@ -105,7 +107,8 @@ final class CopyLoading {
     }
 
     /**
-     * @throws Failure if the snapshot does not fit, or if an entry that follows it in the checkpoint cannot be applied
+     * @throws Failure if the snapshot does not fit or is of another log, or if an entry that follows it in the
+     *     checkpoint cannot be applied
      */
     LoadStep onFound(SnapshotStore.Found found) {
         parts.schedule().onDiskless(found.areDiskless());
@@ -115,7 +118,9 @@ final class CopyLoading {
             // Commands have run here, and after an older snapshot they would run again.
             return onNotFound("the learner that has the newest snapshot does not answer");
         }
-        entries.beginLoading(newest == null ? LogId.UNKNOWN : newest.log(), found.skips());
+        LogId log = newest == null ? LogId.UNKNOWN : newest.log();
+        stopFor(continuity.onLoading(log));
+        entries.beginLoading(log, found.skips());
         if (hasRun) {
             parts.emit(new CopyEffect.SkipEvents(isWrong ? "it differed from the other copies"
                     : "it was too far behind, and went on from a snapshot"));
@@ -130,8 +135,20 @@ final class CopyLoading {
         }
         parts.status().clear(CopyStatus.Concern.START);
         // The earliest retained instance would not do for 1, since a learner may have dropped the first commands.
-        return newest == null ? new LoadStep.Open(LogId.UNKNOWN, 1, PRESENT_NANOS)
-                : new LoadStep.Open(newest.log(), newest.instance() + 1, PRESENT_NANOS);
+        return new LoadStep.Open(log, newest == null ? 1 : newest.instance() + 1, PRESENT_NANOS);
+    }
+
+    /** @throws Failure if the copy must not go on in the log that its learner has named */
+    void onReading(LogId log) {
+        stopFor(continuity.onReading(log));
+    }
+
+    /** Throws a failure, if there is one, that no newer snapshot gets the copy past. */
+    private void stopFor(@Nullable Failure why) {
+        if (why != null) {
+            obstacle = why;
+            throw why;
+        }
     }
 
     private void restore(SnapshotStore.Snapshot snapshot) {

@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
+import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class CopyMachine {
     private final List<CopyEffect> effects = new ArrayList<>();
     private final CopyParts parts;
     private final CopyEntries entries;
+    private final Continuity continuity;
     private final CopyLoading loading;
     private final CopyWatch watch;
 
@@ -51,7 +53,8 @@ public final class CopyMachine {
                 new HeldAnswers(name, deadlineNanos, out), new SnapshotSchedule(status, random, nowNanos, out),
                 new Rollout(copy.activatesItself(), nowNanos, out));
         entries = new CopyEntries(parts, copy, random);
-        loading = new CopyLoading(parts, entries);
+        continuity = new Continuity(entries);
+        loading = new CopyLoading(parts, entries, continuity);
         watch = new CopyWatch(parts, entries, deadlineNanos);
     }
 
@@ -74,6 +77,10 @@ public final class CopyMachine {
     /** Returns what is wrong with the copy. Any thread may call it. */
     public CopyStatus status() {
         return parts.status();
+    }
+
+    CopyEntries entries() {
+        return entries;
     }
 
     /** Returns the first step of the copy's reader. */
@@ -155,8 +162,13 @@ public final class CopyMachine {
         entries.apply(log, instance, index, stamp, value);
     }
 
-    /** Says that the copy was given all values before an instance. */
+    /**
+     * Says that the copy was given all values before an instance.
+     *
+     * @throws Failure if the log may lack a state that the copy had before it loaded its present state
+     */
     public void onComplete(LogId log, long next) {
+        loading.onReading(log);
         long last = next - 1;
         if (entries.reach(log, last)) {
             if (entries.checks().onEnd(log, last) || !watch.isReady() && entries.isCurrent()) {
@@ -172,6 +184,9 @@ public final class CopyMachine {
     public void tick() {
         if (parts.status().whyStopped() == null) {
             watch.tick(parts.nowNanos());
+            if (entries.isCurrent()) {
+                continuity.onCurrent();
+            }
         }
     }
 
@@ -196,10 +211,15 @@ public final class CopyMachine {
      * Takes the outcome of {@link CopyEffect.Submit}.
      *
      * @param notice the very object that the effect has
-     * @param instance where the notice was decided; 0 if it was refused, or its outcome is unknown
+     * @param decided where the notice was decided; null if it was refused, or its outcome is unknown
      */
-    public void onSubmitted(Notice notice, long instance) {
-        entries.end().onDecided(instance);
+    public void onSubmitted(Notice notice, ValueOutcome.@Nullable Decided decided) {
+        long instance = 0;
+        // The present log may lack a notice that was decided in a former log.
+        if (decided != null && !entries.end().hasLeft(decided.log())) {
+            instance = decided.instance();
+            entries.end().onDecided(decided);
+        }
         watch.onSubmitted(notice, instance);
         if (instance == 0 && notice instanceof Notice.Report report) {
             parts.agreement().reported(report.instance(), parts.nowNanos());
@@ -251,12 +271,13 @@ public final class CopyMachine {
     }
 
     /**
-     * Takes the instance at which a command of this copy was decided, and returns why the command gets no answer; null
-     * if it may. Any thread may call it.
+     * Notes where a command of this copy was decided, for {@link #isBehind}. Any thread may call it.
+     *
+     * @return why the command gets no answer; null if it may get one
      */
-    public @Nullable Failure whyUnanswered(long instance) {
-        entries.end().onDecided(instance);
-        return instance <= loading.restored() ? CopyLoading.missed() : null;
+    public @Nullable Failure onCommandDecided(ValueOutcome.Decided decided) {
+        entries.end().onDecided(decided);
+        return decided.instance() <= loading.restored() ? CopyLoading.missed() : null;
     }
 
     /**

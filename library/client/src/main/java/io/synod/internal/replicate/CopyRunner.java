@@ -187,8 +187,8 @@ final class CopyRunner {
             case CopyEffect.Event unused -> {}
             case CopyEffect.Wake unused -> wake();
             case CopyEffect.Submit(Notice notice) -> {
-                var unused = notices.apply(notice, calls.progress().log()).whenComplete(
-                        (place, lost) -> tell(copy -> copy.onSubmitted(notice, lost == null ? place.instance() : 0)));
+                var unused = notices.apply(notice, calls.progress().log())
+                        .whenComplete((place, lost) -> tell(copy -> copy.onSubmitted(notice, place)));
             }
             case CopyEffect.SkipEvents(String why) -> missed(why);
             case CopyEffect.AskPresent unused -> askPresent();

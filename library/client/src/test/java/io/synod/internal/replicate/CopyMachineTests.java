@@ -9,6 +9,7 @@ import io.synod.CommandContext;
 import io.synod.Migration;
 import io.synod.Version;
 import io.synod.internal.Failure;
+import io.synod.submission.ValueOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -105,7 +106,8 @@ class CopyMachineTests {
                 .isEqualTo(new LoadStep.Open(LOG, left.instance() + 1, TimeUnit.SECONDS.toNanos(1)));
 
         assertThat(machine.takeEffects()).endsWith(new CopyEffect.Applied(LOG, left.instance()));
-        assertThat(machine.whyUnanswered(left.instance())).isInstanceOf(Failure.OutcomeUnknown.class);
+        assertThat(machine.onCommandDecided(new ValueOutcome.Decided(LOG, left.instance(), 0)))
+                .isInstanceOf(Failure.OutcomeUnknown.class);
         assertThat(later.count).isOne();
     }
 

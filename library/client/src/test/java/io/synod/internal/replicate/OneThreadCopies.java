@@ -3,6 +3,7 @@ package io.synod.internal.replicate;
 import io.synod.MachineRig;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -107,7 +108,7 @@ final class OneThreadCopies {
 
         private void decide(Notice notice) {
             append(layout.write(caller, notice));
-            machine.onSubmitted(notice, log.size());
+            machine.onSubmitted(notice, new ValueOutcome.Decided(LOG, log.size(), 0));
         }
 
         private void carryOut(CopyEffect effect) {
@@ -115,7 +116,7 @@ final class OneThreadCopies {
             switch (effect) {
                 case CopyEffect.Submit(Notice notice) -> {
                     if (losesNotices) {
-                        machine.onSubmitted(notice, 0);
+                        machine.onSubmitted(notice, null);
                     } else if (delaysNotices) {
                         backlog.add(new Delayed(notice, () -> decide(notice)));
                     } else {

@@ -1,9 +1,11 @@
 package io.synod.internal.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.synod.Command;
 import io.synod.MachineRig;
+import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
@@ -149,11 +151,15 @@ class RecoveredLogTests {
     }
 
     @Test
-    void o4AWaitingCallIsRefusedIfTheCopyLoadsAStateOfTheNewLog() throws InterruptedException {
+    void o4AWaitingCallFailsIfTheCopyFindsAStateOfTheNewLog() throws InterruptedException {
+        machine.onPresent(FORMER, 40);
+        tick();
         CompletableFuture<LogId> sent = callAfterTheClientHasGoneOn();
-        calls.carryOut(new CopyEffect.Applied(FORMER, 0));
-        calls.carryOut(new CopyEffect.Applied(RECOVERED, 60));
-        assertRefused(sent);
+        SnapshotStore.Found found =
+                new SnapshotStore.Found(new SnapshotStore.Snapshot(RECOVERED, 60, new byte[0], false), Set.of(), false);
+        var _ = machine.onFailed(catchThrowableOfType(Failure.LogGone.class, () -> machine.onFound(found)));
+        tick();
+        assertThat(sent).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("may lack that state");
     }
 
     @Test
@@ -183,10 +189,45 @@ class RecoveredLogTests {
 
     @Test
     void aCopyIsBehindItsDecidedNotice() {
-        machine.onSubmitted(new Notice.Tick(), 41);
+        machine.onSubmitted(new Notice.Tick(), new ValueOutcome.Decided(FORMER, 41, 0));
         assertThat(machine.isBehind(FORMER, null)).isTrue();
         machine.onComplete(FORMER, 42);
         assertThat(machine.isBehind(FORMER, null)).isFalse();
+    }
+
+    @Test
+    void theLateOutcomeOfANoticeOfTheFormerLogSaysNothingAboutTheEnd() {
+        recover();
+        machine.onSubmitted(new Notice.Tick(), new ValueOutcome.Decided(FORMER, 90, 0));
+        assertThat(machine.isBehind(RECOVERED, null)).isFalse();
+
+        machine.onSubmitted(new Notice.Tick(), new ValueOutcome.Decided(RECOVERED, 61, 0));
+        machine.onSubmitted(new Notice.Tick(), new ValueOutcome.Decided(FORMER, 91, 0));
+        assertThat(machine.isBehind(RECOVERED, null)).isTrue();
+    }
+
+    /** The calls learn of the new log only when the machine's effects are carried out. */
+    @Test
+    void neitherDoesTheOutcomeOfACommandThatMeetsTheChangeOfLogs() {
+        machine.onComplete(RECOVERED, 61);
+        var _ = decidedIn(FORMER, 1);
+        assertThat(machine.isBehind(RECOVERED, null)).isFalse();
+    }
+
+    @Test
+    void aRefusalAsNotSentNamesTheChangeOfLogsAsACause() {
+        assertThat(Failure.of(new ValueOutcome.Refused(RefusalReason.NOT_SENT)))
+                .hasMessageContainingAll("deadline", "another log").hasMessageNotContaining("nobody answered");
+    }
+
+    @Test
+    void soDoesACopyThatAwaitsTheEndOfAnotherLog() throws InterruptedException {
+        CompletableFuture<LogId> sent = new CompletableFuture<>();
+        calls.gate().pass(0, () -> sent.complete(calls.progress().log()), sent::completeExceptionally);
+        machine.onPresent(RECOVERED, 60);
+        nanos += 2_000;
+        tick();
+        assertThat(sent).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("another log");
     }
 
     @Test

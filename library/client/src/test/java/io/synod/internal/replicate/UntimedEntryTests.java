@@ -65,7 +65,7 @@ class UntimedEntryTests {
     private boolean ticksAfter(Duration time) {
         nanos += time.toNanos();
         machine.tick();
-        machine.onSubmitted(new Notice.Tick(), 0);
+        machine.onSubmitted(new Notice.Tick(), null);
         return machine.takeEffects().contains(new CopyEffect.Submit(new Notice.Tick()));
     }
 

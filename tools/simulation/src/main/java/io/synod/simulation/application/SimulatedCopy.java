@@ -211,7 +211,7 @@ final class SimulatedCopy<T> {
             case CopyEffect.Submit(Notice notice) -> process.submit(layout.write(caller, notice),
                     calls.progress().log(),
                     outcome -> tell(called -> called.onSubmitted(notice,
-                            outcome instanceof ValueOutcome.Decided decided ? decided.instance() : 0)));
+                            outcome instanceof ValueOutcome.Decided decided ? decided : null)));
             case CopyEffect.Event event -> listener.accept(event.event());
             case CopyEffect.SkipEvents(String why) -> tell(called -> called.onEventsMissed(why));
             case CopyEffect.AskPresent _ -> process.when(process.askReadPoint(), point -> {
