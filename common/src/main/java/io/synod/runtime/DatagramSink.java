@@ -48,9 +48,10 @@ public interface DatagramSink {
     default void use(Memberships memberships) {}
 
     /**
-     * Tells the sink the address of a node that is not a member yet. Called on the loop's thread.
+     * Tells the sink the address of a node that is not a member yet, or that does not answer. Called on the loop's
+     * thread.
      *
-     * @param address {@code host:port}
+     * @param address {@code host:port}; empty for the address in this node's configuration
      */
     default void expect(NodeId node, String address) {}
 }

@@ -11,6 +11,7 @@ import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Message;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class LogFinder {
 
     /** How long a node waits for a quorum of its own log, once an acceptor has named another log. */
     static final long DOUBT_NANOS = 1_000_000_000L;
+    private static final int ENDED_MAX = 64;
 
     private final @Nullable Continuation continuation;
     private final int lowestLevel;
@@ -47,8 +49,8 @@ final class LogFinder {
     private @Nullable Memberships found;
     /** The memberships of the log that this node has left last. */
     private @Nullable Memberships left;
-    /** The newest log of this node that is known to have ended. */
-    private LogId ended = LogId.UNKNOWN;
+    /** The logs of this node, and their predecessors, that are known to have ended; the oldest first. */
+    private final ArrayDeque<LogId> ended = new ArrayDeque<>();
 
     LogFinder(NodeSettings settings, NodeRules rules) {
         this.continuation = settings.continuation();
@@ -63,7 +65,7 @@ final class LogFinder {
      */
     boolean hasEnded(LogId log, Memberships known) {
         return continuation != null && continuation.ends(log)
-                || log.isKnown() && (log.equals(known.continues()) || log.equals(ended));
+                || log.isKnown() && (log.equals(known.continues()) || ended.contains(log));
     }
 
     /**
@@ -89,6 +91,9 @@ final class LogFinder {
     /** Records that a peer belongs to a log that has not ended. Both that log and this node's log must be known. */
     void heard(Peer from, LogId log, Memberships known, long nowNanos) {
         boolean isOwn = log.equals(known.logId());
+        if (isOwn) {
+            from.inOwnLogNanos = nowNanos;
+        }
         if (isOwn && !doubts || !from.node.type().hosts(RoleType.ACCEPTOR) || from.node.id() >= named.length) {
             return;
         }
@@ -115,9 +120,9 @@ final class LogFinder {
     void told(Peer from, Memberships other, Memberships known, long nowNanos) {
         heard(from, other.logId(), known, nowNanos);
         if (known.isContinuedBy(other)) {
-            ended = known.logId();
+            noteEnded(known.logId());
         }
-        if (known.logId().equals(ended) || found != null && found.logId().equals(other.logId())) {
+        if (ended.contains(known.logId()) || found != null && found.logId().equals(other.logId())) {
             found = other;
         }
     }
@@ -125,7 +130,16 @@ final class LogFinder {
     /** Records an acceptor's word that a log has ended. Only this node's own log is remembered. */
     void toldEnded(LogId log, Memberships known) {
         if (log.equals(known.logId())) {
-            ended = log;
+            noteEnded(log);
+        }
+    }
+
+    private void noteEnded(LogId log) {
+        if (log.isKnown() && !ended.contains(log)) {
+            ended.addLast(log);
+            if (ended.size() > ENDED_MAX) {
+                ended.removeFirst();
+            }
         }
     }
 
@@ -146,6 +160,7 @@ final class LogFinder {
         Memberships taken = found;
         if (taken != null) {
             found = null;
+            noteEnded(known.continues());
             // A node that returns forgets the log in between, or it would go back and forth while both have a quorum.
             boolean returns = left != null && left.logId().equals(taken.logId());
             left = returns ? null : known.number() > 0 ? known : left;

@@ -3,7 +3,6 @@ package io.synod.runtime;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
-import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
@@ -17,9 +16,7 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +56,7 @@ public final class Node {
     private final PeerLinks links;
     private final Outbox outbox;
     private final LogFinder logs;
+    private final AcceptorSearch search;
     private final Inbox inbox;
     private final EffectRunner runner;
     private volatile Memberships memberships;
@@ -102,7 +100,7 @@ public final class Node {
         this.settings = settings;
         this.rules = rules;
         this.roles = roles.toArray(Role[]::new);
-        requireHosted(settings, roles);
+        settings.requireHosted(roles);
         this.self = settings.nodeId();
         this.selfAsSender = new Sender(self, settings.incarnation());
         this.memberships = Memberships.configured(LogId.UNKNOWN, Membership.configured(settings.levels().lowest(),
@@ -115,6 +113,7 @@ public final class Node {
         links.use(memberships, memberships);
         this.outbox = new Outbox(settings, guard, links, seals, network, counters, memberships);
         this.logs = new LogFinder(settings, rules);
+        this.search = new AcceptorSearch(settings, guard, outbox, network);
         this.inbox = new Inbox(settings, guard, links, seals, outbox, this, logs, counters, rules);
         this.runner = new EffectRunner(storage, outputs, this::post, commitListener(), settings.bounds(), counters);
     }
@@ -193,6 +192,7 @@ public final class Node {
                 deliverLocal(nowNanos);
             }
             changeLog(nowNanos);
+            search.onRound(memberships, nowNanos);
             reportBacklog();
             outbox.endRound();
             inbox.expire(nowNanos);
@@ -294,7 +294,7 @@ public final class Node {
         boolean changed = newMemberships.number() > Math.max(1, memberships.number());
         memberships = newMemberships;
         guard.use(newMemberships);
-        network.use(newMemberships);
+        search.use(newMemberships, nowNanos);
         outbox.use(newMemberships);
         for (Role role : roles) {
             role.onMemberships(newMemberships, nowNanos, effects);
@@ -545,6 +545,7 @@ public final class Node {
         Message message = outgoing.message();
         if (!outgoing.to().equals(self)) {
             outbox.post(outgoing);
+            search.onSent(lastNanos);
         } else if (message != lastLocal) {
             // A message for several roles of this node is recorded once for each role. It is queued only once, because
             // delivery gives it to all of those roles.
@@ -575,15 +576,5 @@ public final class Node {
             }
         }
         return delivered;
-    }
-
-    private static void requireHosted(NodeSettings settings, List<Role> roles) {
-        Set<RoleType> seen = EnumSet.noneOf(RoleType.class);
-        for (Role role : roles) {
-            if (!settings.type().hosts(role.type()) || !seen.add(role.type())) {
-                throw new IllegalArgumentException(
-                        "a " + settings.type() + " does not host a " + role.type() + ", or hosts only one");
-            }
-        }
     }
 }

@@ -6,10 +6,15 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.KeyScope;
+import io.synod.role.Role;
 import io.synod.role.SettingRange;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,5 +157,16 @@ public record NodeSettings(
     /** The id by which other nodes know this node. */
     public NodeId nodeId() {
         return type == NodeType.CLIENT ? NodeId.client(incarnation) : NodeId.of(type, id);
+    }
+
+    /** Throws {@link IllegalArgumentException} unless this type of node hosts all the roles, and each only once. */
+    void requireHosted(List<Role> roles) {
+        Set<RoleType> seen = EnumSet.noneOf(RoleType.class);
+        for (Role role : roles) {
+            if (!type.hosts(role.type()) || !seen.add(role.type())) {
+                throw new IllegalArgumentException(
+                        "a " + type + " does not host a " + role.type() + ", or hosts only one");
+            }
+        }
     }
 }

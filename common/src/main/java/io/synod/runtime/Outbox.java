@@ -240,7 +240,20 @@ final class Outbox {
      * datagram names no log, because it must not be longer than the datagram that it answers.
      */
     void sendSingle(NodeId to, SocketAddress address, Challenge message) {
-        DatagramWriter writer = take(LogId.UNKNOWN);
+        sendSingle(to, address, memberships, message);
+    }
+
+    /**
+     * Makes a peer send its memberships. The datagram looks like that of a node that has just started, because below
+     * level 4 a peer of another log says nothing if the membership numbers are equal. No role gets the message.
+     */
+    void askMemberships(Peer peer) {
+        sendSingle(peer.node, peer.address, memberships.ofOtherLog(LogId.UNKNOWN, settings.levels().lowest()),
+                ChallengeResponse.ofLevel(settings.levels().highest()));
+    }
+
+    private void sendSingle(NodeId to, @Nullable SocketAddress address, Memberships claimed, Message message) {
+        DatagramWriter writer = take(claimed, LogId.UNKNOWN);
         writer.append(message, MessageSize.of(message));
         send(to, DatagramCipher.receiverBytes(to), address, writer);
         pool.addLast(writer);
@@ -334,7 +347,7 @@ final class Outbox {
         if (open.size() >= settings.bounds().openDatagramsMax()) {
             close(open.removeFirst());
         }
-        DatagramWriter writer = take(memberships.logId());
+        DatagramWriter writer = take(memberships, memberships.logId());
         peer.open = writer;
         open.addLast(peer);
         if (peer.response != null && peer.responsesLeft > 0) {
@@ -390,7 +403,7 @@ final class Outbox {
         writer.begin();
     }
 
-    private DatagramWriter take(LogId log) {
+    private DatagramWriter take(Memberships claimed, LogId log) {
         DatagramWriter writer = pool.pollLast();
         if (writer == null) {
             int bytes = settings.datagramBytesMax();
@@ -399,7 +412,7 @@ final class Outbox {
             boolean direct = settings.directBuffers() && settings.keys() == null;
             writer = new DatagramWriter(header, direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes));
         }
-        writer.begin(memberships.newest(), log);
+        writer.begin(claimed.newest(), log);
         return writer;
     }
 }

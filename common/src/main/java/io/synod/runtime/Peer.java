@@ -61,6 +61,12 @@ final class Peer {
     LogId storeLog = LogId.UNKNOWN;
 
     /**
+     * When a datagram last showed that the peer is in this node's log; {@link Long#MIN_VALUE} for never.
+     * {@link LogFinder} sets this field for {@link AcceptorSearch}.
+     */
+    long inOwnLogNanos = Long.MIN_VALUE;
+
+    /**
      * The source address of the peer's datagrams. Answers go to this address. The field is null for a configured node,
      * whose address the transport knows.
      */

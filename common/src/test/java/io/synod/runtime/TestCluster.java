@@ -4,6 +4,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Challenge;
 import io.synod.role.Output;
 import io.synod.role.Role;
@@ -14,10 +15,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +33,17 @@ final class TestCluster {
     record Datagram(NodeId from, SocketAddress source, NodeId to, @Nullable SocketAddress learned, byte[] bytes) {}
 
     /** A node and what surrounds it. */
-    final class Host {
+    final class Host implements DatagramSink {
         final Node node;
         final NodeId name;
         final List<RecordingRole> roles;
         final List<Output> outputs = new ArrayList<>();
         final List<List<Write>> commits = new ArrayList<>();
+        /** The acceptors that this node sends to at an address from its log. Nobody listens at such an address. */
+        final Set<NodeId> moved = new HashSet<>();
+        /** The memberships whose addresses this node uses; null if it has been given another address since. */
+        @Nullable
+        Memberships addressedBy;
         SocketAddress address;
         boolean reportsAtOnce = true;
 
@@ -49,13 +57,29 @@ final class TestCluster {
                     hosted,
                     this::commit,
                     outputs::add,
-                    (to, learned, datagram) -> {
-                        byte[] bytes = new byte[datagram.remaining()];
-                        datagram.get(bytes);
-                        inFlight.add(new Datagram(name, address, to, learned, bytes));
-                    },
+                    this,
                     new Random(settings.incarnation()));
             node.start(now);
+        }
+
+        @Override
+        public void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram) {
+            byte[] bytes = new byte[datagram.remaining()];
+            datagram.get(bytes);
+            if (!moved.contains(to)) {
+                inFlight.add(new Datagram(name, address, to, learned, bytes));
+            }
+        }
+
+        @Override
+        public void expect(NodeId other, String otherAddress) {
+            moved.remove(other);
+            addressedBy = null;
+        }
+
+        @Override
+        public void use(Memberships memberships) {
+            addressedBy = memberships;
         }
 
         RecordingRole role() {
