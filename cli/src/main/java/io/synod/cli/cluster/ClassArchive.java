@@ -1,10 +1,15 @@
 package io.synod.cli.cluster;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.synod.cli.shared.Progress;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,12 +52,18 @@ public record ClassArchive(Path file, List<Path> classPath) {
     public static @Nullable ClassArchive prepare(Installation installation, Progress progress) {
         try {
             List<Path> classPath = sharedClassPath(installation);
-            Path directory = installation.cache();
+            Path directory = installation.cache().toAbsolutePath();
             Path file = directory.resolve("services-" + fingerprint(classPath) + ".aot");
             ClassArchive archive = new ClassArchive(file, classPath);
             if (!Files.exists(file)) {
-                progress.line("preparing fast starts, which is done once for each JDK and set of libraries");
-                archive.make(directory);
+                // Of several services that start together on one host, one makes the cache and the others wait.
+                try (FileChannel turn = FileChannel.open(directory.resolve("training.lock"), CREATE, WRITE);
+                        FileLock _ = turn.lock()) {
+                    if (!Files.exists(file)) {
+                        progress.line("preparing fast starts, which is done once for each JDK and set of libraries");
+                        archive.make(directory);
+                    }
+                }
             }
             return archive;
         } catch (IOException e) {
@@ -86,7 +97,7 @@ public record ClassArchive(Path file, List<Path> classPath) {
             }
             code = service.getInputStream(training).readAllBytes();
         }
-        Path shared = Files.createDirectories(installation.cache().resolve("lib"));
+        Path shared = Files.createDirectories(installation.cache().toAbsolutePath().resolve("lib"));
         Path jar = shared.resolve(TRAINING_JAR);
         Path whole = shared.resolve(TRAINING_JAR + "." + ProcessHandle.current().pid());
         try (OutputStream file = Files.newOutputStream(whole); JarOutputStream stream = new JarOutputStream(file)) {
@@ -127,7 +138,10 @@ public record ClassArchive(Path file, List<Path> classPath) {
         command.addAll(JvmFlags.base());
         command.add("-XX:AOTCacheOutput=" + whole);
         command.addAll(List.of("-cp", Installation.joined(classPath), TRAINING_RUN));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectInput(Redirect.from(nothing()))
+        // Spring reads the environment and the working directory. The ports and files there are the service's own.
+        ProcessBuilder training = new ProcessBuilder(command).directory(directory.toFile());
+        training.environment().keySet().removeIf(name -> name.matches("(SERVER|MANAGEMENT|SPRING|LOGGING)_.*"));
+        Process process = training.redirectErrorStream(true).redirectInput(Redirect.from(nothing()))
                 .redirectOutput(log.toFile()).start();
         try {
             if (!process.waitFor(MAKING_SECONDS_MAX, TimeUnit.SECONDS) || process.exitValue() != 0

@@ -76,6 +76,13 @@ public record Installation(Path lib, Path script, Path cache) {
         }
     }
 
+    /** Returns the arguments of {@code java} that name a service's classes. The service's own arguments follow them. */
+    List<String> program(NodeType type, @Nullable ClassArchive archive) {
+        List<String> words = new ArrayList<>(archive == null ? List.of() : List.of("-XX:AOTCache=" + archive.file()));
+        words.addAll(List.of("-cp", classPath(type, archive), applicationClass(type)));
+        return words;
+    }
+
     /** Returns the class path of a service. It begins with the jars of the class archive, if there is one. */
     public String classPath(NodeType type, @Nullable ClassArchive archive) {
         List<Path> path = new ArrayList<>(archive == null ? List.of() : archive.classPath());

@@ -9,17 +9,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM options of the services, stated only in the file {@code service.options}, which says why they are so; the
- * script reads it too. {@code SYNOD_JAVA_OPTS} comes after them and so wins. The class cache ({@link ClassArchive})
- * remembers what its training run compiled, so both run by the same options.
+ * The JVM options of a local cluster's services. They are stated only in the file {@code local.options}, which says why
+ * they are so. {@code SYNOD_JAVA_OPTS} comes after them and so wins. The class cache ({@link ClassArchive}) remembers
+ * what its training run compiled, so that run has these options too.
  */
 final class JvmFlags {
 
     /** Name of the environment variable that holds more options, split at blanks. */
     static final String ENVIRONMENT = "SYNOD_JAVA_OPTS";
 
+    /** Names a file of options that replaces {@code local.options}. Benchmarks name the file of production by it. */
+    private static final String OTHER_OPTIONS = "synod.options";
+
     private static final String HEAP_MAX = "-Xmx512m";
-    private static final List<String> SERVICE = read("service.options");
+    private static final List<String> LOCAL = read("local.options");
     /**
      * Processes share the pages of a cache that is not moved to a random address. Where each has a machine, that gains
      * nothing.
@@ -41,14 +44,15 @@ final class JvmFlags {
         }
     }
 
-    /** Returns the options that a class archive must be made with and used with alike. */
+    /** Returns the options with which a class archive is made. */
     static List<String> base() {
-        return SERVICE;
+        return LOCAL;
     }
 
     /** Returns the options of a service that runs beside others, the user's own last. */
     static List<String> service(@Nullable String userOptions) {
-        List<String> flags = new ArrayList<>(SERVICE);
+        String other = System.getProperty(OTHER_OPTIONS);
+        List<String> flags = new ArrayList<>(other == null ? LOCAL : List.of("@" + other, HEAP_MAX));
         flags.addAll(ON_ONE_MACHINE);
         if (userOptions != null && !userOptions.isBlank()) {
             flags.addAll(List.of(userOptions.strip().split("\\s+")));

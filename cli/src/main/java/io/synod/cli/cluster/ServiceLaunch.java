@@ -17,11 +17,7 @@ public record ServiceLaunch(Installation installation, DataDirectory data, Clust
     @Override
     public List<String> command(ServiceName service, String token) {
         List<String> command = new ArrayList<>(Launch.java(service, token));
-        if (archive != null) {
-            command.add(1, "-XX:AOTCache=" + archive.file());
-        }
-        command.addAll(List.of("-cp", installation.classPath(service.type(), archive)));
-        command.add(installation.applicationClass(service.type()));
+        command.addAll(installation.program(service.type(), archive));
         command.add("--spring.config.additional-location=" + data.planFile().toUri());
         command.add("--paxos.id=" + service.id());
         command.add("--server.port=" + plan.httpPort(service));

@@ -276,6 +276,21 @@ class LauncherScriptTests {
     }
 
     @Test
+    void aServiceRunsWithTheCacheOfClassesUnlessItsOperatorNamesAnother() throws Exception {
+        ok("'my synod/synod' up");
+        write(temporary.resolve("jdk/bin/java"), """
+                #!/bin/bash
+                if [[ "$*" == *'CachedProgram replica' ]]; then printf '%s\\n' '-XX:AOTCache=a b' -cp lib Main; exit; fi
+                printf '<%s>' "$@"
+                """, true);
+
+        assertThat(ok("'my synod/synod' run replica-2").out())
+                .endsWith("<-XX:AOTCache=a b><-cp><lib><Main><--paxos.id=2>");
+        assertThat(ok("SYNOD_JAVA_OPTS=-Xshare:off 'my synod/synod' run replica-2").out())
+                .contains("<-Xshare:off><-jar>").doesNotContain("AOTCache");
+    }
+
+    @Test
     void aServiceThatIsNoneIsNotRun() throws Exception {
         for (String name : List.of("", "acceptor", "acceptor-x", "acceptor-service-1", "leader-0")) {
             Result refused = run("'my synod/synod' run " + name);
