@@ -267,12 +267,7 @@ public final class Node {
 
     /** Switches the node to new memberships. They apply to the node's roles and to the datagrams that it sends. */
     void adopt(Memberships recorded, long nowNanos) {
-        // Until the first change of members, each node has its own lists of proposers and learners. That change makes
-        // the leader's lists apply to all nodes, so it would remove any node that the leader does not list. To avoid
-        // such accidents, a proposer merges the acceptors' lists into its own.
-        Memberships newMemberships = recorded.withOwn(settings.type() == NodeType.PROPOSER
-                ? settings.layout().withProposersAndLearnersOf(recorded.newest().layout())
-                : settings.layout());
+        Memberships newMemberships = recorded.withOwn(OwnMembers.of(settings, recorded.newest().layout(), guard));
         Membership newest = newMemberships.newest();
         if (!settings.levels().speaks(newest.level())) {
             throw IncompatibleNodeException.ofLevel(newest.level(), settings.levels());

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogConsumer<T> implements AutoCloseable {
 
+    private static final System.Logger logger = System.getLogger(LogConsumer.class.getName());
+
     private final Log<T> log;
     private final String name;
     private final List<String> streams;
@@ -179,7 +181,12 @@ public final class LogConsumer<T> implements AutoCloseable {
             boolean isUnknown = failure instanceof UnknownOutcomeException;
             if (isUnknown || failure instanceof RefusedException refused
                     && refused.reason() == RefusedException.Reason.UNAVAILABLE) {
-                return machine.onUnavailable(isUnknown, isStopping);
+                Step<Position> next = machine.onUnavailable(isUnknown, isStopping);
+                if (machine.isWarningDue()) {
+                    logger.log(System.Logger.Level.WARNING, () -> "The consumer '" + name
+                            + "' cannot store its position, and tries again: " + failure.getMessage());
+                }
+                return next;
             }
             throw failure;
         }

@@ -136,7 +136,7 @@ final class LivenessCheck {
 
     /**
      * Whether a client or a proposer that answers can find the members that it needs. Until members change, a client
-     * knows only the proposers and learners of its own configuration.
+     * is sure to know only the proposers and learners of its own configuration.
      */
     boolean reachesMembers(Host host) {
         return knowsAnAcceptor(host) && !host.isHung() && (host.type() != NodeType.CLIENT

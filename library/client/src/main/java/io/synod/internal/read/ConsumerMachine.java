@@ -67,6 +67,8 @@ public final class ConsumerMachine<P> {
     private long pauseNanos;
     private Step.@Nullable Move<P> move;
     private boolean mayBeDone;
+    /** How often the present move has been repeated. */
+    private long repeats;
     private boolean isFinishing;
 
     /** @param stored the consumer's position in the log; null for a new consumer */
@@ -142,6 +144,7 @@ public final class ConsumerMachine<P> {
         Step.Move<P> begun = new Step.Move<>(stored, to, withResult, 0);
         move = begun;
         mayBeDone = false;
+        repeats = 0;
         return begun;
     }
 
@@ -191,6 +194,12 @@ public final class ConsumerMachine<P> {
     public Step<P> onUnavailable(boolean isUnknown, boolean isStopping) {
         Step.Move<P> last = Objects.requireNonNull(move);
         mayBeDone |= isUnknown;
+        repeats = isStopping ? 0 : repeats + 1;
         return isStopping ? new Step.Fail<>() : new Step.Move<>(last.from(), last.to(), last.withResult(), WAIT_NANOS);
+    }
+
+    /** Returns whether to report the repeat that {@link #onUnavailable} has returned: the 1st, 2nd, 4th and so on. */
+    public boolean isWarningDue() {
+        return Long.bitCount(repeats) == 1;
     }
 }

@@ -70,6 +70,22 @@ class ConsumerMachineTests {
     }
 
     @Test
+    void theRepeatsOfEachMoveAreReportedAtGrowingIntervals() {
+        for (int instance = 2; instance <= 3; instance++) {
+            var _ = handle(new Place(instance, 1), true);
+            List<Integer> reported = new ArrayList<>();
+            for (int repeat = 1; repeat <= 10; repeat++) {
+                var _ = machine.onUnavailable(true, false);
+                if (machine.isWarningDue()) {
+                    reported.add(repeat);
+                }
+            }
+            assertThat(reported).containsExactly(1, 2, 4, 8);
+            var _ = machine.onMoved(0);
+        }
+    }
+
+    @Test
     void aMoveOfAnotherReaderToTheSamePlaceEndsTheRun() {
         var _ = handle(NEXT, true);
         var _ = machine.onUnavailable(false, false);
