@@ -3,15 +3,14 @@ package io.synod.learner;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.Located;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the index of each recently delivered value within its instance. Clients ask for an index if they cannot
  * work it out themselves ({@link io.synod.protocol.message.Locate}). The values themselves are not kept. Only a bounded
- * number of instances and of {@link Run}s is remembered.
+ * number of instances and of {@link Run}s is remembered. They are kept in arrays of numbers, because objects that live
+ * for seconds would be copied by each young collection and then promoted.
  */
 final class DeliveredPlaces {
 
@@ -26,44 +25,58 @@ final class DeliveredPlaces {
 
     private static final int RUNS_MAX = 1 << 16;
 
-    private record Place(SessionId session, long firstNumber, int count, int firstIndex) {}
+    private static final int FIRST_RUNS = 64;
 
-    /**
-     * The positions of each instance's values, indexed by instance modulo {@link #INSTANCES}. A list is empty if
-     * nothing is remembered for its instance.
-     */
-    private final List<List<Place>> ring = new ArrayList<>(Collections.nCopies(INSTANCES, List.of()));
+    /** The fields of a run in {@link #runs}. */
+    private static final int SESSION_INSTANCE = 0;
+    private static final int SESSION_ORDINAL = 1;
+    private static final int FIRST_NUMBER = 2;
+    private static final int COUNT = 3;
+    private static final int FIRST_INDEX = 4;
+    private static final int FIELDS = 5;
+
+    /** How many runs were delivered before each instance, by instance modulo {@link #INSTANCES}. */
+    private final long[] runsBefore = new long[INSTANCES];
+    /** A ring of the remembered runs, which grows when it is full. Its capacity is a power of two. */
+    private long[] runs = new long[FIRST_RUNS * FIELDS];
     private long first = 1;
     private long last;
-    private int runs;
+    private long runsDelivered;
 
     /** Forgets all remembered indexes, and continues after the instance {@code position}. */
     void begin(long position) {
-        while (first <= last) {
-            forgetFirst();
-        }
         first = position + 1;
         last = position;
     }
 
     /** Remembers the indexes of the values that the next instance delivered. */
     void delivered(long instance, List<Run> delivered) {
-        List<Place> places = new ArrayList<>(delivered.size());
+        long end = runsDelivered + delivered.size();
+        while (instance - first >= INSTANCES || first < instance && end - runsBefore[slot(first)] > RUNS_MAX) {
+            first++;
+        }
+        runsBefore[slot(instance)] = runsDelivered;
+        last = instance;
+        while (end - runsBefore[slot(first)] > runs.length / FIELDS) {
+            grow();
+        }
         for (int i = 0; i < delivered.size(); i++) {
             Run run = delivered.get(i);
-            places.add(new Place(run.session(), run.firstNumber(), run.count(), run.firstIndex()));
+            int at = offsetOf(runsDelivered++, runs);
+            runs[at + SESSION_INSTANCE] = run.session().instance();
+            runs[at + SESSION_ORDINAL] = run.session().ordinal();
+            runs[at + FIRST_NUMBER] = run.firstNumber();
+            runs[at + COUNT] = run.count();
+            runs[at + FIRST_INDEX] = run.firstIndex();
         }
-        runs += places.size();
-        last = instance;
-        while (last - first >= INSTANCES || runs > RUNS_MAX && first < last) {
-            forgetFirst();
-        }
-        ring.set(slot(instance), places);
     }
 
-    private void forgetFirst() {
-        runs -= ring.set(slot(first), List.of()).size();
-        first++;
+    private void grow() {
+        long[] larger = new long[2 * runs.length];
+        for (long run = runsBefore[slot(first)]; run < runsDelivered; run++) {
+            System.arraycopy(runs, offsetOf(run, runs), larger, offsetOf(run, larger), FIELDS);
+        }
+        runs = larger;
     }
 
     /** Answers a client's question about a value's index. Returns null if the value's instance is not delivered yet. */
@@ -78,13 +91,23 @@ final class DeliveredPlaces {
         if (instance > last) {
             return NOT_YET;
         }
-        for (Place place : instance < first ? List.<Place>of() : ring.get(slot(instance))) {
-            long offset = number - place.firstNumber;
-            if (offset >= 0 && offset < place.count && place.session.equals(session)) {
-                return place.firstIndex + (int) offset;
+        if (instance < first) {
+            return Located.UNKNOWN;
+        }
+        long end = instance == last ? runsDelivered : runsBefore[slot(instance + 1)];
+        for (long run = runsBefore[slot(instance)]; run < end; run++) {
+            int at = offsetOf(run, runs);
+            long offset = number - runs[at + FIRST_NUMBER];
+            if (offset >= 0 && offset < runs[at + COUNT] && runs[at + SESSION_INSTANCE] == session.instance()
+                    && runs[at + SESSION_ORDINAL] == session.ordinal()) {
+                return (int) (runs[at + FIRST_INDEX] + offset);
             }
         }
         return Located.UNKNOWN;
+    }
+
+    private static int offsetOf(long run, long[] ring) {
+        return (int) (run & (ring.length / FIELDS - 1)) * FIELDS;
     }
 
     private static int slot(long instance) {
