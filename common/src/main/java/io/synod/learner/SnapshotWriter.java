@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotWriter {
 
     /**
-     * The size of each array that holds a part of the snapshot. It is small enough that no garbage collector treats
-     * such an array as a large object.
+     * The largest size of an array that holds a part of the snapshot. It is small enough that no garbage collector
+     * treats such an array as a large object.
      */
     private static final int PART_BYTES = 256 << 10;
 
@@ -29,6 +29,8 @@ final class SnapshotWriter {
     private final Iterator<Session> sessions;
     private final Iterator<Remembered> keys;
     private final int keyCount;
+    /** A small state gets a small part, since the snapshot stays on the heap until the store has committed it. */
+    private final int partBytes;
     private ByteBuffer out;
     private Iterator<Session.Buffered> buffered = Collections.emptyIterator();
     private boolean inKeys;
@@ -43,6 +45,7 @@ final class SnapshotWriter {
         keys = table.keys().all().iterator();
         keyCount = table.keys().size();
         streams = table.streams();
+        partBytes = (int) Math.min(PART_BYTES, SnapshotCodec.lengthMax(hash, table));
         out = ByteBuffer.allocate(SnapshotCodec.headLength(hash));
         SnapshotCodec.writeHead(level, values, hash, table, out);
     }
@@ -103,7 +106,7 @@ final class SnapshotWriter {
     private ByteBuffer roomFor(int length) {
         if (out.remaining() < length) {
             endPart();
-            out = ByteBuffer.allocate(Math.max(PART_BYTES, length));
+            out = ByteBuffer.allocate(Math.max(partBytes, length));
         }
         return out;
     }
