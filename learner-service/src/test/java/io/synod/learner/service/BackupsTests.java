@@ -10,6 +10,7 @@ import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.DurableLearnerStore;
+import io.synod.learner.storage.RecordWindow;
 import io.synod.learner.storage.StoreReports;
 import io.synod.node.learner.Backups;
 import io.synod.node.learner.Backups.Backup;
@@ -74,8 +75,14 @@ class BackupsTests {
     private Path directory;
 
     private final DeliveredLog log = new DeliveredLog(100, 1_000_000);
+    private final RecordWindow window = new RecordWindow(1, 100, 1_000_000);
     private DurableLearnerStore store;
     private Backups backups;
+
+    private void append(long instance, int bytes) {
+        window.append(new Delivered(instance, Bytes.wrap(new byte[bytes]), List.of()), store.stored());
+        store.append(window, LOG);
+    }
 
     @BeforeEach
     void storeAnInstanceAndACheckpoint() throws Exception {
@@ -86,7 +93,7 @@ class BackupsTests {
         store.recover();
         Reports reports = new Reports(new CountDownLatch(1));
         store.attach(reports);
-        store.append(new Delivered(1, Bytes.wrap(new byte[10]), List.of()), LOG);
+        append(1, 10);
         reports.durable().await();
         CheckpointStore checkpoints = new CheckpointStore(directory.resolve(CheckpointStore.DIRECTORY), 2, () -> LOG,
                 () -> Long.MAX_VALUE, () -> 1_000, null);
@@ -127,7 +134,7 @@ class BackupsTests {
     @Test
     void aCopyHoldsWhatWasDeliveredJustBefore() throws Exception {
         // The store lets this many bytes wait for a second.
-        store.append(new Delivered(2, Bytes.wrap(new byte[200_000]), List.of()), LOG);
+        append(2, 200_000);
 
         Backup backup = backups.take("mine");
 

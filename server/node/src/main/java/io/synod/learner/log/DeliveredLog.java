@@ -7,6 +7,7 @@ import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.MemoryLearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.learner.storage.RecordWindow;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -17,16 +18,15 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivered log as applications read it. The newest instances are in memory, bounded in number and bytes, and older
- * instances come from the learner's store. The loop's thread writes; any number of threads read, each at its own
- * position, and wait for more. The writer takes no lock and never waits: it publishes an instance by a release store
- * and wakes one waiting reader, which wakes the other readers.
+ * The delivered log as applications read it. The newest instances are in a {@link RecordWindow}, bounded in number and
+ * bytes, and older instances come from the learner's store. The loop's thread writes; any number of threads read, each
+ * at its own position, and wait for more. The writer takes no lock and never waits: it publishes an instance by a
+ * volatile write and wakes one waiting reader, which wakes the other readers.
  */
 public final class DeliveredLog {
 
@@ -48,32 +48,21 @@ public final class DeliveredLog {
         }
     }
 
-    /** The approximate memory that an instance and a run need beside the bytes of the batch. */
-    private static final int INSTANCE_OVERHEAD_BYTES = 160;
-
-    private static final int RUN_OVERHEAD_BYTES = 64;
-
     /** One read examines at most this many instances. */
     static final int INSTANCES_A_READ = 8_192;
     /** A read ends once it has examined this many bytes of instances. */
     static final long BYTES_A_READ = 16L << 20;
 
-    private final AtomicReferenceArray<@Nullable Delivered> ring;
-    private final int mask;
+    private final int instancesMax;
     private final long bytesMax;
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final ConcurrentLinkedQueue<Thread> waiting = new ConcurrentLinkedQueue<>();
     private final LogTimes times = new LogTimes(this);
 
-    /** Only the loop's thread uses this count. */
-    private long bytes;
-
     private volatile LogId logId = LogId.UNKNOWN;
-    /** The first instance in memory. */
-    private volatile long first;
+    private volatile RecordWindow window;
     private volatile long last;
-    private volatile long retainedBytes;
     /** No instance before this one is retained, even if the store still has it. */
     private volatile long floor;
     private volatile @Nullable String stopped;
@@ -96,14 +85,12 @@ public final class DeliveredLog {
      * @param checkpoints supplies the newest checkpoint, which is named to a reader whose position is gone
      */
     public DeliveredLog(int instancesMax, long bytesMax, LearnerStore store, Checkpoints checkpoints) {
-        int capacity = instancesMax < 2 ? 2 : Integer.highestOneBit(instancesMax - 1) << 1;
-        this.ring = new AtomicReferenceArray<>(capacity);
-        this.mask = capacity - 1;
+        this.instancesMax = instancesMax < 2 ? 2 : Integer.highestOneBit(instancesMax - 1) << 1;
         this.bytesMax = bytesMax;
         this.store = store;
         this.checkpoints = checkpoints;
         this.last = store.stored();
-        this.first = last + 1;
+        this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
     }
 
     /** Has filtered reads use an index. */
@@ -131,19 +118,12 @@ public final class DeliveredLog {
     /** Appends the instance after the last one. Only the loop's thread calls it; it does not wait. */
     public void append(Delivered delivered) {
         long instance = delivered.instance();
-        store.append(delivered, logId);
         if (last == 0) {
-            first = instance;
-        } else if (instance != last + 1) {
-            throw new IllegalStateException("instance " + instance + " was delivered after instance " + last);
+            beginAt(instance);
         }
-        bytes += weight(delivered);
-        while (instance - first > mask || bytes > bytesMax && first < instance) {
-            dropFirst();
-        }
-        ring.setRelease((int) (instance & mask), delivered);
+        window.append(delivered, store.stored());
+        store.append(window, logId);
         last = instance;
-        retainedBytes = bytes;
         wakeOne();
     }
 
@@ -151,33 +131,16 @@ public final class DeliveredLog {
     public void restore(LearnerSnapshot snapshot) {
         floor = snapshot.instance() + 1;
         store.restore(snapshot);
-        while (first <= last) {
-            dropFirst();
-        }
-        first = snapshot.instance() + 1;
+        beginAt(snapshot.instance() + 1);
         last = snapshot.instance();
         wakeOne();
     }
 
-    private void dropFirst() {
-        long dropped = first;
-        Delivered oldest = ring.getPlain((int) (dropped & mask));
-        // Readers must see that the instance is gone before they can find its slot empty.
-        first = dropped + 1;
-        ring.setRelease((int) (dropped & mask), null);
-        bytes -= oldest == null ? 0 : weight(oldest);
-    }
-
-    private static long weight(Delivered delivered) {
-        long weight = INSTANCE_OVERHEAD_BYTES;
-        weight += delivered.batch().length();
-        List<Run> runs = delivered.runs();
-        for (int i = 0; i < runs.size(); i++) {
-            Bytes body = runs.get(i).body();
-            // A run that was held back came with an earlier batch, so it has its own array.
-            weight += RUN_OVERHEAD_BYTES + (body.sharesArrayWith(delivered.batch()) ? 0 : body.length());
-        }
-        return weight;
+    /** Replaces the window. The former window keeps the records that the store has yet to commit. */
+    private void beginAt(long instance) {
+        RecordWindow former = window;
+        window = new RecordWindow(instance, instancesMax, bytesMax);
+        former.release(store.stored());
     }
 
     /**
@@ -260,7 +223,7 @@ public final class DeliveredLog {
 
     /** Returns the first retained instance, which is above {@link #last} while no instance is retained. */
     public long first() {
-        return Math.max(floor, Math.min(store.first(), first));
+        return Math.max(floor, Math.min(store.first(), window.first()));
     }
 
     /** Returns the first instance that the store keeps. Memory may have earlier ones, until it needs their room. */
@@ -275,7 +238,7 @@ public final class DeliveredLog {
 
     /** Returns the approximate number of bytes in memory. */
     public long retainedBytes() {
-        return retainedBytes;
+        return window.retainedBytes();
     }
 
     /** Returns why deliveries have stopped; null while more deliveries may follow. */
@@ -298,12 +261,17 @@ public final class DeliveredLog {
      *
      * @throws PositionGoneException if it is not retained any more
      * @throws RecordDamagedException if it is retained and cannot be read
+     * @throws IllegalStateException if it is retained, and the node has closed its store
      */
     public @Nullable Delivered get(long instance) {
         if (instance > last) {
             return null;
         }
         Delivered delivered = find(instance);
+        if (delivered == null && closing && instance >= first()) {
+            // A reader that is told that its position is gone would not come back after the restart.
+            throw new IllegalStateException("instance " + instance + " cannot be read, since the node has ended");
+        }
         if (delivered == null) {
             throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest());
         }
@@ -330,8 +298,9 @@ public final class DeliveredLog {
         if (instance > last || instance < floor) {
             return null;
         }
-        Delivered delivered = ring.getAcquire((int) (instance & mask));
-        return delivered != null && delivered.instance() == instance ? delivered : store.read(instance);
+        RecordWindow newest = window;
+        Delivered delivered = instance < newest.first() ? null : newest.read(instance);
+        return delivered != null ? delivered : store.read(instance);
     }
 
     /**

@@ -35,9 +35,9 @@ record CommitGroup(List<LogChange> changes, long handedBytes) {
                 break;
             }
             switch (change) {
-                case LogChange.Appended(var delivered, var unused) -> {
-                    int length = LogRecords.length(delivered);
-                    range.onAppended(delivered.instance(), length);
+                case LogChange.Appended appended -> {
+                    int length = appended.length();
+                    range.onAppended(appended.instance(), length);
                     handedBytes += length;
                     changes.add(change);
                 }

@@ -232,10 +232,11 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     @Override
-    public void append(Delivered delivered, LogId logId) {
-        records.add(delivered);
-        hand(new LogChange.Appended(delivered, logId), LogRecords.length(delivered));
-        handedInstance = delivered.instance();
+    public void append(RecordWindow window, LogId logId) {
+        LogChange.Appended appended = new LogChange.Appended(window, window.last(), logId);
+        records.awaitIn(window);
+        hand(appended, appended.length());
+        handedInstance = appended.instance();
     }
 
     @Override

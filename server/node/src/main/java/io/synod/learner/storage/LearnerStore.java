@@ -26,8 +26,11 @@ public interface LearnerStore extends AutoCloseable {
     /** Sets the receiver of the store's reports. It is called once, before anything is handed over. */
     void attach(StoreReports reports);
 
-    /** Takes the instance after the last one. */
-    void append(Delivered delivered, LogId logId);
+    /**
+     * Takes the instance after the last one, which is the newest instance of a window. The window must keep each
+     * instance above {@link #stored}.
+     */
+    void append(RecordWindow window, LogId logId);
 
     /** Takes a snapshot of the state after the last instance. */
     void snapshot(LearnerSnapshot snapshot);
@@ -80,8 +83,8 @@ public interface LearnerStore extends AutoCloseable {
     String failure();
 
     /**
-     * Makes the handed-over changes durable as far as possible, and releases all resources. It may be called after
-     * {@link #recover} threw.
+     * Makes the handed-over changes durable as far as possible, and releases all resources, among them the window of
+     * the last append. It may be called after {@link #recover} threw.
      */
     @Override
     void close();

@@ -1,6 +1,5 @@
 package io.synod.learner.storage;
 
-import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
@@ -8,8 +7,14 @@ import io.synod.retention.Retention.Mark;
 /** One change in a commit of a learner's store. */
 sealed interface LogChange {
 
-    /** The next instance was delivered. */
-    record Appended(Delivered delivered, LogId logId) implements LogChange {}
+    /** The next instance was delivered. The window keeps the instance's record until it is durable. */
+    record Appended(RecordWindow window, long instance, LogId logId) implements LogChange {
+
+        /** Returns how many bytes the record has. */
+        int length() {
+            return window.length(instance);
+        }
+    }
 
     /** There is a snapshot of the state after the last instance, where the log can be cut later. */
     record SnapshotTaken(LearnerSnapshot snapshot, Mark mark) implements LogChange {}

@@ -71,7 +71,7 @@ final class LogRecords {
         return new Mark(buffer.getLong(), buffer.getLong());
     }
 
-    /** Returns how many bytes {@link #write} writes. */
+    /** Returns how many bytes the record of an instance has. */
     static int length(Delivered delivered) {
         int length = Integer.BYTES + delivered.batch().length();
         for (int i = 0; i < delivered.runs().size(); i++) {
@@ -81,7 +81,9 @@ final class LogRecords {
         return length;
     }
 
-    static void write(Delivered delivered, ByteBuffer out) {
+    /** Returns the part of an instance's record that precedes the batch. */
+    static Bytes head(Delivered delivered) {
+        ByteBuffer out = ByteBuffer.allocate(length(delivered) - delivered.batch().length());
         out.putInt(delivered.runs().size());
         for (int i = 0; i < delivered.runs().size(); i++) {
             Run run = delivered.runs().get(i);
@@ -93,11 +95,11 @@ final class LogRecords {
                 run.body().writeTo(out);
             }
         }
-        delivered.batch().writeTo(out);
+        return Bytes.wrap(out.array());
     }
 
     /**
-     * Reads a record that {@link #write} wrote.
+     * Reads the record of an instance, which is its {@link #head} and its batch.
      *
      * @throws IllegalArgumentException if the record cannot be understood
      */

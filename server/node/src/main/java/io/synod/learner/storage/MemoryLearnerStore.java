@@ -24,6 +24,7 @@ public final class MemoryLearnerStore implements LearnerStore {
     private final StorageId storageId;
     private final ConcurrentSkipListMap<Long, LearnerSnapshot> snapshots = new ConcurrentSkipListMap<>();
     private volatile long stored;
+    private volatile @Nullable RecordWindow newest;
 
     /** @param storageId names this incarnation of the process */
     public MemoryLearnerStore(StorageId storageId) {
@@ -40,8 +41,9 @@ public final class MemoryLearnerStore implements LearnerStore {
     public void attach(StoreReports reports) {}
 
     @Override
-    public void append(Delivered delivered, LogId logId) {
-        stored = delivered.instance();
+    public void append(RecordWindow window, LogId logId) {
+        newest = window;
+        stored = window.last();
     }
 
     @Override
@@ -105,5 +107,10 @@ public final class MemoryLearnerStore implements LearnerStore {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        RecordWindow window = newest;
+        if (window != null) {
+            window.release(stored);
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package io.synod.learner.storage;
 
-import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.logging.Logger;
 import io.synod.protocol.LogId;
@@ -190,11 +189,11 @@ final class RocksLogTable implements LogTable {
         long bytes = 0;
         for (LogChange change : changes) {
             switch (change) {
-                case LogChange.Appended(Delivered delivered, LogId named) -> {
-                    if (!named.equals(logId)) {
+                case LogChange.Appended appended -> {
+                    if (!appended.logId().equals(logId)) {
                         return false;
                     }
-                    bytes += delivered.batch().length();
+                    bytes += appended.length();
                 }
                 case LogChange.Replaced unused -> {
                     return false;
@@ -226,9 +225,8 @@ final class RocksLogTable implements LogTable {
         }
         engine.addSorted(log, writer -> {
             for (LogChange change : changes) {
-                if (change instanceof LogChange.Appended(Delivered delivered, var unused)) {
-                    encode(delivered);
-                    writer.put(key, value);
+                if (change instanceof LogChange.Appended appended) {
+                    writer.put(keyOf(appended.instance()), recordOf(appended));
                 }
             }
         });
@@ -237,9 +235,9 @@ final class RocksLogTable implements LogTable {
 
     private void put(LogChange change) throws RocksDBException {
         switch (change) {
-            case LogChange.Appended(Delivered delivered, LogId named) -> {
-                name(named);
-                append(delivered);
+            case LogChange.Appended appended -> {
+                name(appended.logId());
+                append(appended);
             }
             case LogChange.SnapshotTaken(var snapshot, var mark) -> put(snapshot, mark);
             case LogChange.Replaced(var snapshot, var mark) -> {
@@ -262,14 +260,28 @@ final class RocksLogTable implements LogTable {
     }
 
     private void put(LearnerSnapshot snapshot, Mark mark) throws RocksDBException {
-        // The buffer is off the heap, since an array of this size would make the collector pause all threads for long.
         int length = LogRecords.length(snapshot);
-        if (snapshotRecord.capacity() < length) {
-            snapshotRecord = ByteBuffer.allocateDirect(Math.addExact(length, length / 4));
+        ByteBuffer record = roomForSnapshot(length);
+        LogRecords.write(snapshot, record);
+        if (record.isDirect()) {
+            batch.put(snapshots, keyOf(snapshot.instance()), record.flip());
+        } else {
+            batch.put(snapshots, LogRecords.number(snapshot.instance()), record.array());
         }
-        LogRecords.write(snapshot, snapshotRecord.clear().limit(length));
-        batch.put(snapshots, key.clear().putLong(snapshot.instance()).flip(), snapshotRecord.flip());
         batch.put(state, LogRecords.markKey(snapshot.instance()), LogRecords.mark(mark));
+    }
+
+    /** Prefers direct memory, since an array of this size would make the collector pause all threads for long. */
+    private ByteBuffer roomForSnapshot(int length) {
+        if (snapshotRecord.capacity() < length) {
+            try {
+                snapshotRecord = ByteBuffer.allocateDirect(Math.addExact(length, length / 4));
+            } catch (OutOfMemoryError e) {
+                logger.warn("A snapshot goes through the heap; raise -XX:MaxDirectMemorySize: {}", e.toString());
+                return ByteBuffer.allocate(length);
+            }
+        }
+        return snapshotRecord.clear().limit(length);
     }
 
     private void name(LogId named) throws RocksDBException {
@@ -279,21 +291,21 @@ final class RocksLogTable implements LogTable {
         }
     }
 
-    private void append(Delivered delivered) throws RocksDBException {
-        encode(delivered);
-        batch.put(log, key, value);
-        firstInMemtable = firstInMemtable == 0 ? delivered.instance() : firstInMemtable;
+    private void append(LogChange.Appended appended) throws RocksDBException {
+        batch.put(log, keyOf(appended.instance()), recordOf(appended));
+        firstInMemtable = firstInMemtable == 0 ? appended.instance() : firstInMemtable;
     }
 
-    /** Leaves the record of an instance in {@link #key} and {@link #value}. */
-    private void encode(Delivered delivered) {
-        int length = LogRecords.length(delivered);
+    private ByteBuffer keyOf(long instance) {
+        return key.clear().putLong(instance).flip();
+    }
+
+    private ByteBuffer recordOf(LogChange.Appended appended) {
+        int length = appended.length();
         if (value.capacity() < length) {
             value = ByteBuffer.allocateDirect(Integer.highestOneBit(length) << 1);
         }
-        LogRecords.write(delivered, value.clear());
-        value.flip();
-        key.clear().putLong(delivered.instance()).flip();
+        return appended.window().record(appended.instance(), value);
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -28,14 +27,14 @@ final class StoredRecords {
 
     private static final byte[] NOTHING = {};
 
-    /** The instances that were handed over and are not durable yet. */
-    private final ConcurrentHashMap<Long, Delivered> pending = new ConcurrentHashMap<>();
     /** Readers hold the read lock while they use the engine, and the engine is closed under the write lock. */
     private final ReentrantReadWriteLock engineUse = new ReentrantReadWriteLock();
     private final AtomicReference<@Nullable StoreDamage> damage = new AtomicReference<>();
     private final Consumer<StoreDamage> onDamage;
 
     private @Nullable LogTable table;
+    /** Has the instances that were handed over and are not durable yet; null until the first one is handed over. */
+    private volatile @Nullable RecordWindow pending;
     private volatile boolean closed;
     private volatile long first = 1;
     private volatile long stored;
@@ -82,9 +81,9 @@ final class StoredRecords {
         return damage.get();
     }
 
-    /** Makes an instance readable as soon as it is handed over. */
-    void add(Delivered delivered) {
-        pending.put(delivered.instance(), delivered);
+    /** Makes the instances of a window readable while they await their commit. */
+    void awaitIn(RecordWindow window) {
+        pending = window;
     }
 
     /** Records that a commit is durable, and with it the log up to an instance. */
@@ -105,11 +104,6 @@ final class StoredRecords {
         }
         snapshots = kept;
         stored = through;
-        for (LogChange change : changes) {
-            if (change instanceof LogChange.Appended(Delivered delivered, var unused)) {
-                pending.remove(delivered.instance());
-            }
-        }
     }
 
     /**
@@ -119,7 +113,9 @@ final class StoredRecords {
      */
     @Nullable
     Delivered read(long instance) {
-        Delivered waiting = pending.get(instance);
+        RecordWindow window = pending;
+        // If the window has dropped the instance meanwhile, the instance is durable now.
+        Delivered waiting = window != null && instance > stored ? window.read(instance) : null;
         if (waiting != null) {
             return waiting;
         }
@@ -236,11 +232,16 @@ final class StoredRecords {
     }
 
     /**
-     * Closes the engine once no reader uses it. Later reads find nothing in the engine.
+     * Releases the window, and closes the engine once no reader uses it. Later reads find nothing in the engine.
      *
      * @param settles whether the engine prepares for the next start
      */
     void close(boolean settles) {
+        RecordWindow window = pending;
+        if (window != null) {
+            // No commit follows, so the store needs no record any more.
+            window.release(window.last());
+        }
         engineUse.writeLock().lock();
         try {
             closed = true;

@@ -12,10 +12,12 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.Run;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
+import io.synod.learner.storage.MemoryLearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -177,6 +179,18 @@ class DeliveredLogTests {
         Bytes batch = Bytes.wrap(new byte[5_000]);
         log.append(new Delivered(2, batch, List.of(new Run(Deliveries.SESSION, 2, 1, 0, batch.slice(100, 4_000)))));
         assertThat(log.retainedBytes()).isBetween(15_000L, 16_000L);
+    }
+
+    @Test
+    void aReaderThatMeetsTheCloseIsNotToldThatItsPositionIsGone() {
+        LearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
+        DeliveredLog log = new DeliveredLog(8, 1_000_000, store, Checkpoints.NONE);
+        log.append(Deliveries.of(1, 1, "a"));
+        log.close();
+        assertThat(log.get(1)).isNotNull();
+        store.close();
+        assertThat(log.retainedBytes()).isZero();
+        assertThatThrownBy(() -> log.get(1)).hasMessageContaining("the node has ended");
     }
 
     @Test

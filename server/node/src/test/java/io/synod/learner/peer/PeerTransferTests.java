@@ -18,6 +18,7 @@ import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.learner.storage.RecordWindow;
 import io.synod.learner.storage.StoreReports;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -80,7 +81,7 @@ class PeerTransferTests {
         private volatile @Nullable StoreDamage damage;
 
         @Override
-        public void append(Delivered delivered, LogId logId) {}
+        public void append(RecordWindow window, LogId logId) {}
 
         @Override
         public void snapshot(LearnerSnapshot taken) {}

@@ -47,8 +47,10 @@ class RocksLogTableTests {
 
     private void append(LogTable table, int bytes) throws IOException {
         List<LogChange> changes = new ArrayList<>();
+        RecordWindow window = new RecordWindow(instances + 1, 1, 1);
         for (int i = 0; i < 4; i++) {
-            changes.add(new LogChange.Appended(instance(++instances, bytes), StoreRig.LOG));
+            window.append(instance(++instances, bytes), 0);
+            changes.add(new LogChange.Appended(window, instances, StoreRig.LOG));
         }
         table.commit(commits++, changes);
     }

@@ -50,6 +50,8 @@ final class StoreRig implements StoreReports, AutoCloseable {
     volatile long cutTo;
     volatile @Nullable StoreDamage damaged;
     private long snapshotAt;
+    /** Retains as little as possible, so that it reuses the memory of each record that the store no longer needs. */
+    private RecordWindow window = new RecordWindow(1, 1, 1);
 
     private StoreRig(Path directory, StoreIdentity identity, Retention retention,
             DurableLearnerStore.TableOpener opener, Pace pace) {
@@ -121,7 +123,11 @@ final class StoreRig implements StoreReports, AutoCloseable {
         Bytes batch = batch(instance, bytes);
         List<Run> runs = state.apply(instance, batch.checksum(), batch);
         Delivered delivered = new Delivered(instance, batch, runs);
-        store.append(delivered, LOG);
+        if (window.last() != instance - 1) {
+            window = new RecordWindow(instance, 1, 1);
+        }
+        window.append(delivered, store.stored());
+        store.append(window, LOG);
         return delivered;
     }
 
