@@ -47,7 +47,8 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     /**
      * Returns the position at which this reader continues, or null if no learner has answered the reader yet. The
-     * position also advances past values that the reader skips, such as those of other streams.
+     * position also advances past values that the reader skips, such as those of other streams. At a learner with
+     * thousands of readers, that advance may take up to 15 seconds.
      */
     public @Nullable Position position() {
         Place next = feed.next();

@@ -14,6 +14,7 @@ import static org.mockito.Mockito.when;
 
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.Deliveries;
+import io.synod.learner.log.Interest;
 import io.synod.learner.log.LogWatch;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
@@ -61,7 +62,7 @@ class SubscriberTests {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         return new Subscriber(connection, new Frames.Json(connection, new ValueJson(new JsonMapper()), log), log,
-                Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(null), silenceNanosMax);
+                Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(Interest.ALL), silenceNanosMax);
     }
 
     private static SubscriptionEnd.@Nullable Kind end(Subscriber subscriber) throws InterruptedException {
@@ -97,7 +98,7 @@ class SubscriberTests {
         Subscriber subscriber = new Subscriber(connection,
                 new Frames.Json(connection, new ValueJson(new JsonMapper()), log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
-                watch.follow(null), TimeUnit.SECONDS.toNanos(60));
+                watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":3,\"logId\":\"" + log.logId() + "\"}");
         subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
@@ -115,7 +116,7 @@ class SubscriberTests {
         Subscriber subscriber = new Subscriber(connection,
                 new Frames.Json(connection, new ValueJson(new JsonMapper()), log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
-                watch.follow(null), TimeUnit.SECONDS.toNanos(60));
+                watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":2,\"logId\":\"" + former + "\"}");
         log.nameLog(next);
@@ -174,7 +175,7 @@ class SubscriberTests {
         when(socket.getId()).thenReturn("one");
         Subscriber subscriber = new Subscriber(connection,
                 new Frames.Json(connection, new ValueJson(new JsonMapper()), damaged), damaged,
-                Subscription.of(Map.of("from", new String[] {"1"}), damaged), watch.follow(null),
+                Subscription.of(Map.of("from", new String[] {"1"}), damaged), watch.follow(Interest.ALL),
                 TimeUnit.SECONDS.toNanos(60));
         assertThat(end(subscriber)).isEqualTo(SubscriptionEnd.Kind.DAMAGED);
         InOrder order = inOrder(remote, socket);

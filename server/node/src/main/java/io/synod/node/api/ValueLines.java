@@ -1,6 +1,7 @@
 package io.synod.node.api;
 
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.Interest;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogWatch;
 import io.synod.learner.log.PositionGoneException;
@@ -38,7 +39,7 @@ final class ValueLines {
     private static final int INSUFFICIENT_STORAGE = 507;
     private static final int VALUES_A_READ = 1_000;
     private static final long BYTES_A_READ = 1 << 20;
-    /** After this time without a value an empty line is written, which fails if the client has left. */
+    /** After at most this time without a value an empty line is written, which fails if the client has left. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final DeliveredLog log;
@@ -98,7 +99,8 @@ final class ValueLines {
             throw ProblemException.overloaded("there are " + subscribers.max()
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
         }
-        try (LogWatch.Follower follower = subscribers.watch().follow(range.client())) {
+        Interest interest = new Interest(range.client(), range.start().streams(), false, range.to());
+        try (LogWatch.Follower follower = subscribers.watch().follow(interest)) {
             new Writer(range, request).write(follower);
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -131,8 +133,8 @@ final class ValueLines {
                     LogWatch.letOthersRead();
                 } else {
                     out().flush();
-                    LogPosition more =
-                            follower.await(position, log.paused() == null ? IDLE_NANOS : Subscriber.PAUSED_NANOS);
+                    LogPosition more = follower.await(position,
+                            log.paused() == null ? follower.spread(IDLE_NANOS) : Subscriber.PAUSED_NANOS);
                     end = ended(follower);
                     String paused = log.paused();
                     if (more == null && end == null && paused != null) {
@@ -142,7 +144,7 @@ final class ValueLines {
                     if (more == null && end == null) {
                         out().write('\n');
                     }
-                    position = more == null ? position : more;
+                    position = more == null ? follower.passed(position) : more;
                 }
                 try {
                     position = log.read(position, VALUES_A_READ, BYTES_A_READ, range.start().selection(), this);

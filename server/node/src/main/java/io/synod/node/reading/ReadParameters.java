@@ -66,23 +66,24 @@ public final class ReadParameters {
     /** {@code from} and {@code stream}: where to begin, and which values are wanted. */
     public Start start(DeliveredLog log, String otherwise) {
         String from = text("from");
-        Selection selection = log.select(filter());
+        StreamFilter streams = filter();
+        Selection selection = log.select(streams);
         return switch (from == null ? otherwise : from) {
-            case "earliest" -> new Start(LogPosition.atStartOf(log.first()), true, selection);
-            case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false, selection);
+            case "earliest" -> new Start(LogPosition.atStartOf(log.first()), true, streams, selection);
+            case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false, streams, selection);
             case String named -> {
                 LogPosition position = LogPosition.parse(named);
-                yield position == null ? startAt(millisOf(named), log, selection)
-                        : new Start(position, false, selection);
+                yield position == null ? startAt(millisOf(named), log, streams, selection)
+                        : new Start(position, false, streams, selection);
             }
         };
     }
 
     /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
-    private Start startAt(long millis, DeliveredLog log, Selection selection) {
+    private Start startAt(long millis, DeliveredLog log, @Nullable StreamFilter streams, Selection selection) {
         LogTimes.Crossing crossing = log.times().find(millis);
         long instance = isNewestFirst() ? crossing.end() : crossing.first();
-        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), selection);
+        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), streams, selection);
     }
 
     private static long millisOf(String time) {
@@ -174,14 +175,10 @@ public final class ReadParameters {
      * @param position the position
      * @param earliest whether it was asked for as the earliest: if that goes before it is read, the next is the
      *     earliest
-     * @param selection the values that are wanted
+     * @param streams the streams that are wanted; null for all values
+     * @param selection finds the values of those streams
      */
-    public record Start(LogPosition position, boolean earliest, Selection selection) {
-
-        /** Begins a read of all values. */
-        public Start(LogPosition position, boolean earliest) {
-            this(position, earliest, Selection.ALL);
-        }
+    public record Start(LogPosition position, boolean earliest, @Nullable StreamFilter streams, Selection selection) {
 
         /**
          * Reads from the start on.

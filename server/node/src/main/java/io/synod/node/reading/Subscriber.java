@@ -45,8 +45,8 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private final CountDownLatch answered = new CountDownLatch(1);
     private final CountDownLatch gone = new CountDownLatch(1);
 
-    private long pingedNanos = System.nanoTime();
-    private volatile long pongNanos = pingedNanos;
+    private long pingDueNanos;
+    private volatile long pongNanos = System.nanoTime();
     private volatile long instance;
     private volatile SubscriptionEnd.Kind stopped = SubscriptionEnd.Kind.SERVICE_STOPS;
     private volatile long values;
@@ -70,6 +70,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         this.follower = follower;
         this.silenceNanosMax = silenceNanosMax;
         this.instance = subscription.start().position().instance();
+        this.pingDueNanos = pongNanos + follower.spread(PING_NANOS);
     }
 
     /** @param onEnd told once why the subscription ended, on its thread */
@@ -176,8 +177,9 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 LogWatch.letOthersRead();
                 continue;
             }
-            // Nothing wakes a subscriber when the log gets its new name, so until then it looks again soon.
-            boolean looksSoon = delivered.hasFormerName() || delivered.paused() != null;
+            // Nothing wakes a subscriber when the log gets its name, so until then it looks again soon.
+            boolean looksSoon = delivered.hasFormerName() || delivered.paused() != null
+                    || subscription.logId() != null && !delivered.logId().isKnown();
             if (subscription.progress() && (instance > told || !delivered.logId().equals(toldLog))) {
                 told = instance;
                 toldLog = delivered.logId();
@@ -189,12 +191,12 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
-            LogPosition next = follower.await(position, looksSoon ? PAUSED_NANOS : PING_NANOS);
+            LogPosition next = follower.await(position, looksSoon ? PAUSED_NANOS : pingDueNanos - System.nanoTime());
             String paused = delivered.paused();
             if (next == null && paused != null && !follower.isReleased()) {
                 return SubscriptionEnd.Kind.PAUSED.end(paused);
             }
-            position = next == null ? position : next;
+            position = next == null ? follower.passed(position) : next;
             instance = position.instance();
         }
         return stopped.end();
@@ -202,16 +204,15 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
 
     /** Pings now and then; returns false if the client was silent for too long. */
     private boolean keepAlive() throws IOException {
-        if (!socket.isRemote()) {
-            return true;
-        }
         long now = System.nanoTime();
-        if (now - pongNanos > silenceNanosMax) {
+        if (socket.isRemote() && now - pongNanos > silenceNanosMax) {
             return false;
         }
-        if (now - pingedNanos >= PING_NANOS) {
-            pingedNanos = now;
-            ping();
+        if (now - pingDueNanos >= 0) {
+            pingDueNanos = now + PING_NANOS;
+            if (socket.isRemote()) {
+                ping();
+            }
         }
         return true;
     }

@@ -95,8 +95,8 @@ public final class Subscribers implements AutoCloseable {
             socket.close(end.kind().code(), end.reason());
             return;
         }
-        Subscriber subscriber =
-                new Subscriber(socket, frames, log, subscription, watch.follow(subscription.client()), silenceNanosMax);
+        LogWatch.Follower follower = watch.follow(subscription.interest());
+        Subscriber subscriber = new Subscriber(socket, frames, log, subscription, follower, silenceNanosMax);
         ready.accept(subscriber);
         start(subscriber);
     }
@@ -173,6 +173,7 @@ public final class Subscribers implements AutoCloseable {
         leaving.forEach(subscriber -> subscriber.stop(SubscriptionEnd.Kind.SERVICE_STOPS));
         watch.close();
         log.close();
+        watch.awaitEnd();
         EndingWebSocket.awaitAll(leaving);
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.node.reading;
 
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.Interest;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.SessionId;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param start where to begin
  * @param client the session whose values are wanted, or null for all
  * @param logId names the log that the position is one of; null if the client did not say
- * @param progress whether to say up to where everything was sent, whenever there is nothing more to send
+ * @param progress whether to say up to where everything was sent, when there is nothing more to send
  */
 public record Subscription(ReadParameters.Start start, @Nullable SessionId client, @Nullable String logId,
         boolean progress) {
@@ -26,5 +27,10 @@ public record Subscription(ReadParameters.Start start, @Nullable SessionId clien
         ReadParameters parameters = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket");
         return new Subscription(parameters.start(log, "latest"), parameters.client(), parameters.log(),
                 parameters.flag("progress"));
+    }
+
+    /** Returns what wakes the subscriber. */
+    Interest interest() {
+        return new Interest(client, start.streams(), progress, Long.MAX_VALUE);
     }
 }

@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.Interest;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogSearch;
 import io.synod.learner.log.LogWatch;
@@ -99,7 +100,7 @@ public final class ValuePages {
         enter(room);
         LogPosition next = reader.read(null);
         if (reader.foundNothing() && waitNanos > 0) {
-            try (LogWatch.Follower follower = watch.follow(reader.client)) {
+            try (LogWatch.Follower follower = watch.follow(Interest.of(reader.client, reader.start.streams()))) {
                 // What came before it followed.
                 next = reader.read(next);
                 // Instances that deliver nothing are passed by without an answer.
@@ -107,6 +108,7 @@ public final class ValuePages {
                     room.leave();
                     LogPosition more = follower.await(next, deadline - System.nanoTime());
                     if (more == null) {
+                        next = follower.passed(next);
                         break;
                     }
                     enter(room);

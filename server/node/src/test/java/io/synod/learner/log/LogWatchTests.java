@@ -51,7 +51,7 @@ class LogWatchTests {
             for (int i = 0; i < 300; i++) {
                 LogPosition from = new LogPosition(1L + i % 7, 0);
                 woken.add(followers.submit(() -> {
-                    try (LogWatch.Follower follower = watch.follow(null)) {
+                    try (LogWatch.Follower follower = watch.follow(Interest.ALL)) {
                         return follower.await(from, LONG);
                     }
                 }));
@@ -68,7 +68,7 @@ class LogWatchTests {
     @Test
     void whatIsThereAlreadyIsNotWaitedFor() throws Exception {
         log.append(Deliveries.of(1, 1, "v"));
-        try (LogWatch.Follower follower = watch.follow(null)) {
+        try (LogWatch.Follower follower = watch.follow(Interest.ALL)) {
             assertThat(follower.await(new LogPosition(1, 1), LONG)).isEqualTo(new LogPosition(1, 1));
             assertThat(follower.await(new LogPosition(2, 0), 1_000_000)).isNull();
         }
@@ -79,7 +79,7 @@ class LogWatchTests {
         CountDownLatch follows = new CountDownLatch(1);
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<@Nullable LogPosition> woken = followers.submit(() -> {
-                try (LogWatch.Follower follower = watch.follow(MINE)) {
+                try (LogWatch.Follower follower = watch.follow(Interest.of(MINE, null))) {
                     follows.countDown();
                     return follower.await(new LogPosition(1, 0), LONG);
                 }
@@ -97,7 +97,7 @@ class LogWatchTests {
     @Test
     void valuesThatWentUnseenWakeWhoMayHaveWantedThem() throws Exception {
         DeliveredLog small = new DeliveredLog(2, 1L << 20);
-        try (LogWatch busy = new LogWatch(small); LogWatch.Follower follower = busy.follow(MINE)) {
+        try (LogWatch busy = new LogWatch(small); LogWatch.Follower follower = busy.follow(Interest.of(MINE, null))) {
             LogPosition next = null;
             long instance = 0;
             // The log forgets faster than it is looked at; the follower finds out, since it is sent to what is gone.
@@ -136,7 +136,7 @@ class LogWatchTests {
 
     private @Nullable LogPosition follow(@Nullable SessionId only, LogPosition from, CountDownLatch follow)
             throws InterruptedException {
-        try (LogWatch.Follower follower = watch.follow(only)) {
+        try (LogWatch.Follower follower = watch.follow(Interest.of(only, null))) {
             follow.countDown();
             return follower.await(from, LONG);
         }
@@ -168,7 +168,7 @@ class LogWatchTests {
     private long readAll(@Nullable SessionId only, long last) throws InterruptedException {
         long[] numbers = {0};
         LogPosition position = new LogPosition(1, 0);
-        try (LogWatch.Follower follower = watch.follow(only)) {
+        try (LogWatch.Follower follower = watch.follow(Interest.of(only, null))) {
             while (true) {
                 position = log.read(position, 100, 1 << 20, (instance, index, session, number, value) -> {
                     if (number != numbers[0] + 1) {
@@ -190,7 +190,7 @@ class LogWatchTests {
     @Test
     void waitingEndsWhenTheLearnerStopsAndWhenTheFollowerIsReleased() throws Exception {
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor();
-                LogWatch.Follower released = watch.follow(MINE)) {
+                LogWatch.Follower released = watch.follow(Interest.of(MINE, null))) {
             Future<@Nullable LogPosition> one = followers.submit(() -> released.await(new LogPosition(1, 0), LONG));
             released.release();
             assertThat(one.get()).isNull();
@@ -222,7 +222,7 @@ class LogWatchTests {
             consumer.accept(last.get(), 0, MINE, 1, Bytes.ofUtf8("mine"));
             return LogPosition.atStartOf(last.get() + 1);
         });
-        try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(MINE)) {
+        try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(Interest.of(MINE, null))) {
             last.set(5);
             assertThat(follower.await(LogPosition.atStartOf(5), LONG)).isEqualTo(LogPosition.atStartOf(5));
             last.set(10);

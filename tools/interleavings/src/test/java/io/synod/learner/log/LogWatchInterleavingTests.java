@@ -44,7 +44,7 @@ class LogWatchInterleavingTests {
         check(() -> {
             DeliveredLog log = new DeliveredLog(2, 1 << 20);
             LogWatch watch = shared(new LogWatch(log, Thread::new));
-            LogWatch.Follower follower = shared(watch.follow(null));
+            LogWatch.Follower follower = shared(watch.follow(Interest.ALL));
             together(() -> require(follower.await(START, LONG) != null, "the follower gets the instance"),
                     () -> log.append(FIRST));
             together(() -> require(follower.await(LogPosition.atStartOf(2), LONG) == null, "the log has ended"),
@@ -58,7 +58,7 @@ class LogWatchInterleavingTests {
         check(() -> {
             DeliveredLog log = new DeliveredLog(2, 1 << 20);
             LogWatch watch = shared(new LogWatch(log, Thread::new));
-            LogWatch.Follower follower = shared(watch.follow(SESSION));
+            LogWatch.Follower follower = shared(watch.follow(Interest.of(SESSION, null)));
             log.append(FIRST);
             require(follower.await(START, LONG) != null, "the follower gets its value");
             together(() -> require(follower.await(LogPosition.atStartOf(2), LONG) == null, "the watch has ended"),
