@@ -1,21 +1,27 @@
 package io.synod.benchmarks;
 
+import io.synod.LogReader;
+import io.synod.SynodException;
 import io.synod.cli.load.ReaderThread;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cluster.ServiceCalls;
 import io.synod.protocol.SessionId;
 import io.synod.udp.PeerAddress;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a learner's WebSocket from the present on, counts the values, and sums up what came in which order. Binary
+ * Follows a learner's WebSocket, counts the values, and sums up what came in which order. Binary
  * frames are read by the library's reader. The library reads no JSON, so those frames, one for each value, are counted
  * as they are.
  */
@@ -37,8 +43,8 @@ final class CountingReader implements AutoCloseable {
     private volatile @Nullable String ended;
 
     /** Subscribes to the binary frames of a learner at host:port. */
-    private CountingReader(ServiceCalls calls, String learner) {
-        disconnect = new ReaderThread(PeerAddress.parse(learner), calls, "latest", null, new BinarySink())::close;
+    private CountingReader(ServiceCalls calls, String learner, String from) {
+        disconnect = new ReaderThread(PeerAddress.parse(learner), calls, from, null, new BinarySink())::close;
     }
 
     /** Subscribes to JSON frames. */
@@ -46,21 +52,55 @@ final class CountingReader implements AutoCloseable {
         disconnect = calls.client().newWebSocketBuilder().buildAsync(uri, new JsonListener()).join()::abort;
     }
 
-    /** Subscribes to all values of a learner at host:port. */
-    static CountingReader toAll(ServiceCalls calls, String learner, Frames frames) {
-        return frames == Frames.BINARY
-                ? new CountingReader(calls, learner)
-                : new CountingReader(calls, URI.create("ws://" + learner + "/ws/values?from=latest"));
+    /** Follows a reader of the library, on a thread of its own. */
+    private CountingReader(LogReader<byte[]> reader) {
+        disconnect = reader::close;
+        Thread.ofVirtual().start(() -> {
+            try {
+                reader.forEach(entry -> {
+                    checksum.update(entry.value());
+                    counted++;
+                    frameEnded();
+                });
+            } catch (SynodException e) {
+                ended = e.getMessage();
+            }
+        });
     }
 
-    /** Subscribes to the values of a session that never submits. */
-    static CountingReader idle(ServiceCalls calls, String learner) {
-        return new CountingReader(calls,
-                URI.create("ws://" + learner + "/ws/values?from=latest&client=999999999999/0"));
+    /** Subscribes to all values of a learner at host:port, from a position or {@code latest} on. */
+    static CountingReader toAll(ServiceCalls calls, String learner, Frames frames, String from) {
+        return frames == Frames.BINARY
+                ? new CountingReader(calls, learner, from)
+                : new CountingReader(calls, URI.create("ws://" + learner + "/ws/values?from=" + from));
+    }
+
+    /** Subscribes to the new values of a stream, and to progress. */
+    static CountingReader toStream(ServiceCalls calls, String learner, String stream) {
+        return new CountingReader(calls, URI.create("ws://" + learner + "/ws/values?progress=true&stream=" + stream));
+    }
+
+    /** Counts what a reader of the library gets. The reader must have no value yet. */
+    static CountingReader of(LogReader<byte[]> reader) throws InterruptedException {
+        // The first poll connects. Thousands of connections at the same moment would overflow the learner's backlog.
+        reader.poll(Duration.ZERO);
+        return new CountingReader(reader);
     }
 
     long values() {
         return values;
+    }
+
+    /** Waits until so many values have come, for a minute at most. */
+    void awaitValues(long count) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (values < count) {
+            if (ended != null || System.nanoTime() - deadline > 0) {
+                throw new IOException("a subscriber got " + values + " of " + count + " values: "
+                        + Objects.requireNonNullElse(ended, "the time is over"));
+            }
+            Thread.sleep(1);
+        }
     }
 
     /** Returns whether both have received the same values in the same order. */
@@ -121,12 +161,20 @@ final class CountingReader implements AutoCloseable {
 
     private final class JsonListener implements WebSocket.Listener {
 
+        /** Holds the parts of a frame. */
+        private final StringBuilder frame = new StringBuilder();
+
         @Override
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
-            checksum.update(data.toString().getBytes(StandardCharsets.UTF_8));
+            frame.append(data);
             if (last) {
-                counted++;
-                frameEnded();
+                String text = frame.toString();
+                frame.setLength(0);
+                if (!text.startsWith("{\"next\"")) {
+                    checksum.update(text.getBytes(StandardCharsets.UTF_8));
+                    counted++;
+                    frameEnded();
+                }
             }
             socket.request(1);
             return null;

@@ -58,7 +58,8 @@ final class StalledSubscriberBenchmark extends ClusterBenchmark {
         String learner = cluster.http(cluster.learner());
         ServiceCalls calls = ServiceCalls.plain();
         List<CountingReader> all =
-                Stream.generate(() -> CountingReader.toAll(calls, learner, frames)).limit(NEIGHBOURS + 1).toList();
+                Stream.generate(() -> CountingReader.toAll(calls, learner, frames, "latest")).limit(NEIGHBOURS + 1)
+                        .toList();
         try {
             Thread.sleep(CONNECTING.toDuration());
             watch(cluster, all.getFirst(), all.subList(1, all.size()));

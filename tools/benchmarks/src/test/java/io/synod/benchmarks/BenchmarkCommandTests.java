@@ -23,7 +23,7 @@ class BenchmarkCommandTests {
             connections --seconds 0                   | --seconds
             library 0                                 | TURNS
             limits 1 --memory                         | write 'memory' after TURNS
-            subscribers 1 xml 1                       | no such kind of subscriber: xml
+            subscribers --kinds xml                   | xml
             store-recovery 100 3 4                    | '4'
             """)
     void wrongArgumentsAreRefusedBeforeAnythingStarts(String arguments, String cause) {
