@@ -20,6 +20,11 @@ final class LoopOwnership {
      * {@code AWAY_NANOS_MAX}. The sum is little more than one heartbeat interval.
      */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+    /**
+     * After this many checks without an absence, the standby thread sleeps until the next absence. So an idle node
+     * saves the wake-ups, and a busy node does not have to wake the thread for each commit.
+     */
+    private static final int QUIET_LOOKS_MAX = 25;
 
     /** The value of {@code holder} while the driving thread is away to run a commit or a side task. */
     private record Away(Thread thread, long sinceNanos) {}
@@ -29,6 +34,10 @@ final class LoopOwnership {
     private final AtomicReference<@Nullable Object> holder = new AtomicReference<>();
     private volatile @Nullable Thread substitute;
     private volatile boolean ended;
+    /** Whether the driving thread has left since the standby thread's last check. */
+    private volatile boolean hasLeft;
+    /** Whether the standby thread sleeps until the next absence. */
+    private volatile boolean dormant;
 
     LoopOwnership(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -45,6 +54,10 @@ final class LoopOwnership {
      */
     void leave() {
         holder.set(new Away(Thread.currentThread(), nanoClock.getAsLong()));
+        hasLeft = true;
+        if (dormant) {
+            LockSupport.unpark(substitute);
+        }
     }
 
     /**
@@ -81,16 +94,34 @@ final class LoopOwnership {
      */
     boolean awaitTurn() {
         substitute = Thread.currentThread();
+        int quietLooks = 0;
         while (!ended) {
             Object held = holder.get();
             if (held instanceof Away away && nanoClock.getAsLong() - away.sinceNanos > AWAY_NANOS_MAX
                     && holder.compareAndSet(held, Thread.currentThread())) {
                 return true;
             }
-            LockSupport.parkNanos(this, LOOK_NANOS);
+            quietLooks = hasLeft ? 0 : quietLooks + 1;
+            hasLeft = false;
+            if (quietLooks < QUIET_LOOKS_MAX) {
+                LockSupport.parkNanos(this, LOOK_NANOS);
+            } else {
+                sleepUnlessAway();
+            }
             Thread.interrupted(); // clears the interrupt, or the thread would never park again
         }
         return false;
+    }
+
+    private void sleepUnlessAway() {
+        // Set the flag before the check. A thread that leaves after the check then sees the flag.
+        dormant = true;
+        if (holder.get() instanceof Away) {
+            LockSupport.parkNanos(this, LOOK_NANOS);
+        } else {
+            LockSupport.park(this);
+        }
+        dormant = false;
     }
 
     /** Marks the loop as ended, and releases the thread that waits to take over. */

@@ -2,7 +2,9 @@ package io.synod.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,21 @@ class LoopOwnershipTests {
         assertThat(substitute).isNotDone();
         ownership.end();
         assertThat(substitute.get()).isFalse();
+    }
+
+    @Test
+    void theStandbyThreadOfAnIdleLoopSleepsUntilTheNextAbsence() throws Exception {
+        ownership.begin();
+        CompletableFuture<Boolean> drives = new CompletableFuture<>();
+        Thread standby = Thread.ofPlatform().daemon().start(() -> drives.complete(ownership.awaitTurn()));
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        while (standby.getState() != Thread.State.WAITING) {
+            assertThat(deadlineNanos - System.nanoTime()).as("time left for the thread to fall asleep").isPositive();
+            assertThat(standby.join(Duration.ofMillis(10))).isFalse();
+        }
+        ownership.leave();
+        clock.addAndGet(20_000_001);
+        assertThat(drives.get(10, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
