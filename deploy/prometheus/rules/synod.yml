@@ -61,6 +61,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} for its slowest commits (p99)"
 
+      # The limit is half the default leader timeout. The metric shows a pause for 70 s at most, so a single pause is no alert.
+      - alert: SynodLoopPauses
+        expr: paxos_loop_pause_max_seconds > 0.15
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} pauses again and again, lately for {{ $value | humanizeDuration }}"
+
       - alert: SynodDiskNearlyFull
         expr: min by (instance, path) (disk_free_bytes / disk_total_bytes) < 0.1
         for: 1m

@@ -467,6 +467,25 @@ tests:
           - exp_labels: {severity: "warning", instance: "acceptor-0", where: "receive_buffer"}
             exp_annotations: {summary: "The system drops 2 datagrams a second before acceptor-0 reads them"}
 
+  # Long pauses that recur; a single long pause and short pauses are no alert.
+  - interval: 5s
+    input_series:
+      - series: 'paxos_loop_pause_max_seconds{instance="replica-0"}'
+        values: '0.2x40'
+      - series: 'paxos_loop_pause_max_seconds{instance="replica-1"}'
+        values: '0.01x14 2x14 0.01x10'
+      - series: 'paxos_loop_pause_max_seconds{instance="replica-2"}'
+        values: '0.1x40'
+    alert_rule_test:
+      - eval_time: 1m50s
+        alertname: SynodLoopPauses
+        exp_alerts: []
+      - eval_time: 2m20s
+        alertname: SynodLoopPauses
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "replica-0"}
+            exp_annotations: {summary: "replica-0 pauses again and again, lately for 200ms"}
+
   # One failover is none to speak of; two proposers that take turns are.
   - interval: 5s
     input_series:

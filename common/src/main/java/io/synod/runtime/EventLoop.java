@@ -6,12 +6,10 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -69,9 +67,8 @@ public final class EventLoop implements Runnable, CommitReports {
     private final Node node;
     private final Transport transport;
     private final LongSupplier nanoClock;
-    private final int mailboxTasksMax;
-    private final ConcurrentLinkedQueue<Mail> mailbox = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger mailboxTasks = new AtomicInteger();
+    private final Mailbox mailbox;
+    private final LoopPauses pauses = new LoopPauses();
     /**
      * Holds a report from the store until the loop handles it. At most one commit is in flight, so one slot is enough.
      */
@@ -98,9 +95,6 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private boolean hasSubstitute;
 
-    /** A task that waits in the mailbox, and the future that fails if the task never runs. */
-    private record Mail(LoopTask task, @Nullable CompletableFuture<?> answer) {}
-
     public EventLoop(Node node, Transport transport) {
         this(node, transport, System::nanoTime, MAILBOX_TASKS_MAX);
     }
@@ -111,7 +105,7 @@ public final class EventLoop implements Runnable, CommitReports {
         this.nanoClock = nanoClock;
         this.ownership = new LoopOwnership(nanoClock);
         this.sideTasks = new SideTasks(nanoClock);
-        this.mailboxTasksMax = mailboxTasksMax;
+        this.mailbox = new Mailbox(mailboxTasksMax);
         this.lastRoundNanos = nanoClock.getAsLong();
     }
 
@@ -219,11 +213,12 @@ public final class EventLoop implements Runnable, CommitReports {
         }
         failure = cause;
         state.set(cause == null ? State.STOPPED : State.FAILED);
+        pauses.onEnd();
         ownership.end();
         sideTasks.wakeAll();
         transport.close();
         ended.complete(state.get());
-        refuseMailbox();
+        mailbox.refuseAll(this::unavailable);
     }
 
     /** Runs one round or waits for work, and returns whether this thread still drives the node. */
@@ -241,6 +236,7 @@ public final class EventLoop implements Runnable, CommitReports {
             return true;
         }
         roundNanos = nanoClock.getAsLong();
+        pauses.onRead(roundNanos);
         hasReceived = false;
         received = transport.receive(handler);
         boolean reported = takeReport();
@@ -319,7 +315,7 @@ public final class EventLoop implements Runnable, CommitReports {
      */
     private boolean rest() {
         long nanos = node.takeRestNanos();
-        if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailboxTasks.get() == 0 && report.get() == null
+        if (nanos > 0 && received <= REST_DATAGRAMS_MAX && mailbox.tasks() == 0 && report.get() == null
                 && node.nextDeadlineNanos() > nanoClock.getAsLong() + nanos) {
             LockSupport.parkNanos(nanos);
             return true;
@@ -333,10 +329,11 @@ public final class EventLoop implements Runnable, CommitReports {
         long deadlineNanos = node.nextDeadlineNanos();
         long nanos = deadlineNanos == Long.MAX_VALUE ? WAIT_NANOS_MAX
                 : Math.min(deadlineNanos - roundNanos, WAIT_NANOS_MAX);
+        pauses.onWait(roundNanos, nanos);
         // Set the flag before checking for work. A thread that adds a task or a report after the check then sees the
         // flag, and wakes the loop.
         waiting = true;
-        if (nanos > 0 && mailboxTasks.get() == 0 && report.get() == null && !stopRequested) {
+        if (nanos > 0 && mailbox.tasks() == 0 && report.get() == null && !stopRequested) {
             transport.await(nanos);
         }
         waiting = false;
@@ -354,15 +351,14 @@ public final class EventLoop implements Runnable, CommitReports {
 
     private int runTasks() {
         // Tasks that arrive meanwhile wait for the next round, so that callers cannot delay the handling of datagrams.
-        int bound = Math.min(mailboxTasks.get(), TASKS_PER_ROUND_MAX);
+        int bound = Math.min(mailbox.tasks(), TASKS_PER_ROUND_MAX);
         for (int ran = 0; ran < bound; ran++) {
             // A failed node runs no tasks. Leave them in the mailbox, so that end() can fail their futures.
-            Mail mail = node.isFailed() ? null : mailbox.poll();
-            if (mail == null) {
+            LoopTask task = node.isFailed() ? null : mailbox.poll();
+            if (task == null) {
                 return ran;
             }
-            mailboxTasks.decrementAndGet();
-            node.execute(mail.task, roundNanos);
+            node.execute(task, roundNanos);
         }
         return bound;
     }
@@ -390,7 +386,7 @@ public final class EventLoop implements Runnable, CommitReports {
      * @return false when the mailbox is full or the loop has ended: the task will not run
      */
     public boolean execute(LoopTask task) {
-        return put(new Mail(task, null));
+        return put(task, null);
     }
 
     /**
@@ -402,7 +398,7 @@ public final class EventLoop implements Runnable, CommitReports {
     public <T extends @Nullable Object> CompletableFuture<T> call(LoopCall<T> call) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         LoopTask task = (nowNanos, effects) -> answer(call, answer, nowNanos, effects);
-        if (!put(new Mail(task, answer))) {
+        if (!put(task, answer)) {
             answer.completeExceptionally(unavailable());
         }
         return answer;
@@ -445,37 +441,23 @@ public final class EventLoop implements Runnable, CommitReports {
         }
     }
 
-    private boolean put(Mail mail) {
-        if (isEnded()) {
+    private boolean put(LoopTask task, @Nullable CompletableFuture<?> answer) {
+        if (isEnded() || !mailbox.offer(task, answer)) {
             return false;
         }
-        if (mailboxTasks.incrementAndGet() > mailboxTasksMax) {
-            mailboxTasks.decrementAndGet();
-            return false;
-        }
-        mailbox.add(mail);
         wakeIfWaiting();
         if (isEnded()) {
             // The loop may have ended and emptied its mailbox just before this task was added.
-            refuseMailbox();
+            mailbox.refuseAll(this::unavailable);
         }
         return true;
-    }
-
-    private void refuseMailbox() {
-        for (Mail mail = mailbox.poll(); mail != null; mail = mailbox.poll()) {
-            mailboxTasks.decrementAndGet();
-            if (mail.answer != null) {
-                mail.answer.completeExceptionally(unavailable());
-            }
-        }
     }
 
     private LoopUnavailableException unavailable() {
         Throwable cause = failure;
         return switch (state.get()) {
             case NEW, RUNNING -> new LoopUnavailableException(
-                    "the loop's mailbox is full: " + mailboxTasksMax + " tasks wait");
+                    "the loop's mailbox is full: " + mailbox.tasksMax() + " tasks wait");
             case STOPPED -> new LoopUnavailableException("the loop has stopped");
             case FAILED -> new LoopUnavailableException("the loop has failed: " + cause, cause);
         };
@@ -519,7 +501,7 @@ public final class EventLoop implements Runnable, CommitReports {
         if (state.compareAndSet(State.NEW, State.STOPPED)) {
             transport.close();
             ended.complete(State.STOPPED);
-            refuseMailbox();
+            mailbox.refuseAll(this::unavailable);
         } else {
             transport.wakeup();
         }
@@ -569,6 +551,14 @@ public final class EventLoop implements Runnable, CommitReports {
         return nanoClock.getAsLong() - lastRoundNanos;
     }
 
+    /**
+     * Returns the longest time in about the last minute in which the node could not react, in nanoseconds. A pause
+     * that still lasts counts too. Waiting for work counts only from the deadline of the wait.
+     */
+    public long longestPauseNanos() {
+        return pauses.longestNanos(nanoClock.getAsLong());
+    }
+
     /** Returns how many rounds had something to do. */
     public long rounds() {
         return rounds.get();
@@ -576,6 +566,6 @@ public final class EventLoop implements Runnable, CommitReports {
 
     /** Returns how many tasks wait in the mailbox. */
     public int mailboxTasks() {
-        return mailboxTasks.get();
+        return mailbox.tasks();
     }
 }

@@ -145,6 +145,18 @@ class EventLoopTests {
     }
 
     @Test
+    void aLongRoundIsTheLongestPauseAndWaitingIsNone() throws Exception {
+        stoppedNanos = 1;
+        loop.start("test-loop");
+        network.readsBeforeFirstWait.get();
+        stoppedNanos = 900_000_001;
+        loop.call((_, _) -> stoppedNanos = 970_000_001, PATIENCE_NANOS);
+        loop.call((_, _) -> 0, PATIENCE_NANOS);
+
+        assertThat(loop.longestPauseNanos()).isEqualTo(70_000_000);
+    }
+
+    @Test
     void aLoopThatIsStoppedRightAfterItsStartEndsInOrder() throws Exception {
         loop.start("test-loop");
         loop.stop();

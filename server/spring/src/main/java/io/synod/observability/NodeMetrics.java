@@ -3,6 +3,7 @@ package io.synod.observability;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.cluster.KeyFollower;
 import io.synod.node.part.NodeCore;
@@ -15,6 +16,7 @@ import io.synod.runtime.Node;
 import io.synod.runtime.NodeCounters;
 import io.synod.udp.UdpCounters;
 import io.synod.udp.UdpEndpoint;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -49,6 +51,8 @@ import java.util.function.ToDoubleFunction;
  *     none</td></tr>
  * <tr><td>{@code paxos.loop.rounds}</td><td>rounds that had something to do</td></tr>
  * <tr><td>{@code paxos.loop.mailbox}</td><td>calls that wait for the loop</td></tr>
+ * <tr><td>{@code paxos.loop.pause.max}</td><td>the longest time in the last minute in which the node could not
+ *     react</td></tr>
  * <tr><td>{@code paxos.loop.commits}</td><td>group commits reported durable</td></tr>
  * <tr><td>{@code paxos.loop.waiting.messages}</td><td>messages that wait for a commit</td></tr>
  * </table>
@@ -102,6 +106,8 @@ public final class NodeMetrics implements MeterBinder {
         FunctionCounter.builder("paxos.loop.rounds", loop, EventLoop::rounds).register(registry);
         FunctionCounter.builder("paxos.loop.commits", counters, NodeCounters::commits).register(registry);
         Gauge.builder("paxos.loop.mailbox", loop, EventLoop::mailboxTasks).strongReference(true).register(registry);
+        TimeGauge.builder("paxos.loop.pause.max", loop, TimeUnit.NANOSECONDS, EventLoop::longestPauseNanos)
+                .strongReference(true).register(registry);
         Gauge.builder("paxos.loop.waiting.messages", counters, NodeCounters::waitingMessages).strongReference(true)
                 .register(registry);
     }

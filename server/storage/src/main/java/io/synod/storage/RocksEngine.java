@@ -3,6 +3,7 @@ package io.synod.storage;
 import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
+import io.synod.runtime.Activities;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,12 +80,14 @@ public final class RocksEngine implements AutoCloseable {
     private static final long BYTES_PER_SYNC = 1 << 20;
     /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
+    private static final long INFO_LOG_BYTES_MAX = 16 << 20;
 
     /** Matches RocksDB's messages for the operations that can run out of room before a sync. */
     private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)");
     private static final Pattern TOO_MANY_FILES = Pattern.compile("[Ww]hile (re)?open.*: Too many open files");
 
     private final StoreIdentity identity;
+    private final String syncActivity;
     /** The mark is null if the engine is open only for reading. */
     private final @Nullable SyncedMark mark;
     /** The rotation is null if the engine does not reuse its log files. */
@@ -99,6 +103,7 @@ public final class RocksEngine implements AutoCloseable {
     private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes, List<byte[]> names)
             throws RocksDBException, IOException {
         this.identity = identity;
+        syncActivity = identity.role().name().toLowerCase(Locale.ROOT) + "'s sync";
         boolean create = purpose == Purpose.MAKE;
         mark = purpose == Purpose.READ ? null
                 : SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
@@ -111,6 +116,10 @@ public final class RocksEngine implements AutoCloseable {
                 .setMaxBgErrorResumeCount(0)
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2);
+        if (Activities.areRecorded()) {
+            // RocksDB's own threads flush and compact, and only its own log says when.
+            options.setInfoLogLevel(InfoLogLevel.INFO_LEVEL).setMaxLogFileSize(INFO_LOG_BYTES_MAX);
+        }
         // Compression is off: clients' bytes seldom gain from it, and commit marks must be found in the files.
         familyOptions = new ColumnFamilyOptions().setCompressionType(CompressionType.NO_COMPRESSION)
                 .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(sizes.blockBytes()))
@@ -272,7 +281,10 @@ public final class RocksEngine implements AutoCloseable {
 
     /** Makes the batch that was begun durable, all or nothing. */
     public void commit(WriteBatch batch) throws RocksDBException {
+        long begunNanos = System.nanoTime();
         db.write(synced, batch);
+        long syncedNanos = System.nanoTime();
+        Activities.recordIfSlow(syncActivity, syncedNanos - begunNanos);
         Objects.requireNonNull(mark).set(begun);
         if (rotation != null && rotation.isDueAfter(batch.getDataSize())) {
             try {
@@ -282,6 +294,7 @@ public final class RocksEngine implements AutoCloseable {
                 logger.warn("RocksDB could not begin its next log file in {}: {}", db.getName(), e.toString());
             }
         }
+        Activities.recordIfSlow("work after a sync", System.nanoTime() - syncedNanos);
     }
 
     /**
@@ -294,7 +307,9 @@ public final class RocksEngine implements AutoCloseable {
         if (options.recycleLogFileNum() > 0) {
             throw new IllegalStateException("an engine that reuses its log files must not add sorted files");
         }
+        long begunNanos = System.nanoTime();
         sortedFiles.add(db, family, records);
+        Activities.record("sorted file", System.nanoTime() - begunNanos);
     }
 
     /**

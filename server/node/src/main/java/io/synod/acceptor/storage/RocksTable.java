@@ -9,6 +9,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.message.AcceptedEntry;
+import io.synod.runtime.Activities;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
@@ -210,6 +211,7 @@ final class RocksTable implements AcceptorTable {
 
     @Override
     public void reclaim(long trimPoint) {
+        long begunNanos = System.nanoTime();
         try {
             db.deleteFilesInRanges(accepted, List.of(instanceKey(0), instanceKey(trimPoint + 1)), false);
             engine.flushIfLarge(accepted, FLUSH_BYTES_MIN);
@@ -217,6 +219,7 @@ final class RocksTable implements AcceptorTable {
             // The range is already deleted, so compaction frees the space later.
             logger.warn("The space of the instances up to {} could not be freed yet: {}", trimPoint, e.toString());
         }
+        Activities.record("trim", System.nanoTime() - begunNanos);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.logging.Logger;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
+import io.synod.runtime.Activities;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
@@ -344,12 +345,14 @@ final class RocksLogTable implements LogTable {
 
     @Override
     public void reclaim(long first) {
+        long begunNanos = System.nanoTime();
         try {
             db.deleteFilesInRanges(log, List.of(LogRecords.number(0), LogRecords.number(first)), false);
         } catch (RocksDBException e) {
             // The cut instances are no longer read, and the reclaim after the next cut covers their files again.
             logger.warn("The files of the log before instance {} could not be deleted: {}", first, e.toString());
         }
+        Activities.record("retention", System.nanoTime() - begunNanos);
     }
 
     @Override

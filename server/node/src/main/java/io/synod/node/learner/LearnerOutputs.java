@@ -22,6 +22,7 @@ import io.synod.learner.peer.CheckpointFetcher;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.logging.Logger;
 import io.synod.role.Output;
+import io.synod.runtime.Activities;
 import io.synod.runtime.OutputSink;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,11 @@ final class LearnerOutputs implements OutputSink {
                 delivered.nameLog(learner.logId());
                 delivered.append(instance);
             }
-            case LearnerSnapshot snapshot -> store.snapshot(snapshot);
+            case LearnerSnapshot snapshot -> {
+                store.snapshot(snapshot);
+                // The snapshot was written in slices. A slow slice is recorded as a long round.
+                Activities.record("snapshot", 0);
+            }
             case LearnerRestored restored -> {
                 delivered.nameLog(learner.logId());
                 delivered.restore(restored.snapshot());

@@ -84,8 +84,9 @@ public final class NodeReport {
     public record MembersInfo(int number, List<Integer> acceptors, List<Integer> proposers, List<Integer> learners,
             Map<String, String> addresses, List<String> placed) {}
 
+    /** {@code pauseMillisMax} is the {@linkplain EventLoop#longestPauseNanos longest pause} of the last minute. */
     public record LoopInfo(String state, @Nullable String failure, @Nullable String storageFailure, long rounds,
-            int mailboxTasks, long commits, long waitingMessages, long waitingBytes) {}
+            int mailboxTasks, long commits, long waitingMessages, long waitingBytes, double pauseMillisMax) {}
 
     public record TransportInfo(@Nullable String address, int datagramBytesMax, int receiveBufferBytes,
             int sendBufferBytes, long received, long sent, @Nullable Long droppedBySystem, int lanes, long oversize,
@@ -181,7 +182,8 @@ public final class NodeReport {
         Throwable failure = loop.failure();
         return new LoopInfo(loop.state().name().toLowerCase(Locale.ROOT), failure == null ? null : failure.toString(),
                 current == null ? null : current.storageFailure(), loop.rounds(), loop.mailboxTasks(),
-                node.counters().commits(), node.counters().waitingMessages(), node.counters().waitingBytes());
+                node.counters().commits(), node.counters().waitingMessages(), node.counters().waitingBytes(),
+                TimeUnit.NANOSECONDS.toMicros(loop.longestPauseNanos()) / 1e3);
     }
 
     private TransportInfo transportInfo() {
