@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code synod bench}: a closed loop of values, measured. */
+/** {@code synod bench}: a closed loop of values or a fixed rate, measured. */
 @Command(
         name = "bench",
         description = {
@@ -27,6 +27,9 @@ import picocli.CommandLine.Spec;
                         + "the result so far."
         })
 public final class BenchCommand implements Callable<Integer> {
+
+    /** At a fixed rate, a window of one value would turn the load into a closed loop. */
+    private static final int RATE_OUTSTANDING = 1_000;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -37,6 +40,14 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Mixin
     private LoadOptions load = new LoadOptions();
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Offer N values a second, over all clients, and count each latency from the moment at which "
+                    + "the value was due. OUTSTANDING is then a limit, by default " + RATE_OUTSTANDING + "; values "
+                    + "that are due at the limit wait. Default: send a value whenever another one ends.")
+    private @Nullable Integer rate;
 
     @Option(
             names = "--duration",
@@ -72,14 +83,21 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Ranges.positive("--duration", duration);
+        int perSecond = LoadGenerator.NO_RATE;
+        if (rate != null) {
+            perSecond = Ranges.within("--rate", rate, 1, LoadGenerator.RATE_MAX);
+            if (!spec.commandLine().getParseResult().hasMatchedOption("--outstanding")) {
+                load.outstanding = RATE_OUTSTANDING;
+            }
+        }
         PrintWriter err = spec.commandLine().getErr();
         ClusterFile file = cluster.readForDatagrams(err);
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
-        LoadGenerator generator = target.generator(line -> {
+        LoadGenerator generator = target.generator(perSecond, line -> {
             err.println(line);
             err.flush();
         });
-        try (SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory());
+        try (SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory(), perSecond);
                 OnSignal _ = OnSignal.end(generator::end)) {
             generator.soak(soak);
             LoadReport report = generator.run(target, warmup, duration);

@@ -8,6 +8,7 @@ import io.synod.client.ClientSettings;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ServiceCalls;
 import io.synod.runtime.LoopUnavailableException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The target of {@code synod bench} and {@code synod client}: a client node of this process, which submits by
- * datagrams. Its {@link ClosedLoopLoad} replaces values on the node's own thread; this class only opens, watches and
- * drains it.
+ * datagrams. Its {@link ClientLoad} submits values on the node's own thread; this class opens, watches and drains the
+ * node, and wakes it when values of a fixed rate are due.
  */
-final class DatagramTarget implements LoadTarget {
+public final class DatagramTarget implements LoadTarget {
 
     private static final long CALL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
     private static final long OPEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
@@ -34,7 +35,6 @@ final class DatagramTarget implements LoadTarget {
     private final ClientSettings settings;
     private final ClusterFile cluster;
     private final ServiceCalls calls;
-    private final LoadStatistics statistics;
     /** Asks the client node; null until the node runs. */
     private volatile @Nullable Supplier<ClientState> state;
 
@@ -48,36 +48,93 @@ final class DatagramTarget implements LoadTarget {
         this.settings = options.settings(cluster);
         this.cluster = cluster;
         this.calls = calls;
-        this.statistics = new LoadStatistics(options.clients);
     }
 
-    /** Makes the generator that drives this target, and that gives the line of each second to {@code lines}. */
-    LoadGenerator generator(Consumer<String> lines) {
-        return new LoadGenerator(options.outstanding, options.valueBytes, statistics, lines);
+    /** Returns a target with one client, which takes the window and the size of values from its generator. */
+    public static LoadTarget of(ClusterFile cluster, ServiceCalls calls) {
+        return load -> {
+            LoadOptions options = new LoadOptions();
+            options.outstanding = load.outstanding();
+            options.valueBytes = load.valueBytes();
+            new DatagramTarget(options, cluster, calls).drive(load);
+        };
+    }
+
+    /**
+     * Makes the generator that drives this target.
+     *
+     * @param rate values a second, or {@link LoadGenerator#NO_RATE}
+     * @param lines takes the line of each second
+     */
+    LoadGenerator generator(int rate, Consumer<String> lines) {
+        return new LoadGenerator(options.outstanding * options.clients, options.valueBytes, rate,
+                new LoadStatistics(options.clients), lines);
     }
 
     @Override
-    public void drive(LoadGenerator load) throws InterruptedException {
+    public void drive(LoadGenerator load) throws IOException, InterruptedException {
+        if (load.hasRate()) {
+            driveOpenLoop(load);
+        } else {
+            driveClosedLoop(load);
+        }
+    }
+
+    private void driveClosedLoop(LoadGenerator load) throws InterruptedException {
         ClosedLoopLoad[] role = new ClosedLoopLoad[1];
+        LoadStatistics statistics = load.statistics();
         try (LoadSubscription subscription = new LoadSubscription(options.subscribe, calls, statistics, load::fail);
                 ClientProcess process = ClientProcess.start(
                         cluster,
                         random -> role[0] = new ClosedLoopLoad(new Client(settings, random), statistics,
-                                load.outstanding(), options.values(), subscription::opened),
+                                options.outstanding, options.values(), subscription::opened),
                         _ -> {})) {
             subscription.attach(role[0], process.loop());
-            Supplier<ClientState> asking = () -> ask(process, role[0]);
-            state = asking;
-            awaitOpen(load, asking);
+            open(load, process, role[0]);
             load.begin();
             while (!load.awaitOver(WATCH)) {
                 process.requireAlive();
             }
-            if (!load.hasFailed()) {
-                process.loop().execute((_, _) -> role[0].drain());
-                ClientState last = awaitDrained(asking);
-                statistics.finished(last.repeated, last.unfinished);
-            }
+            finish(load, process, role[0]);
+        }
+    }
+
+    private void driveOpenLoop(LoadGenerator load) throws IOException, InterruptedException {
+        OpenLoopLoad[] role = new OpenLoopLoad[1];
+        try (ClientProcess process = ClientProcess.start(
+                cluster,
+                random -> role[0] =
+                        new OpenLoopLoad(new Client(settings, random), load, options.outstanding, options.values()),
+                _ -> {})) {
+            process.loop().whenEnded(() -> {
+                try {
+                    process.requireAlive();
+                } catch (CommandFailure e) {
+                    load.fail(e);
+                }
+            });
+            open(load, process, role[0]);
+            load.offer(dueNanos -> {
+                role[0].offer(dueNanos);
+                // The loop's own timer counts in milliseconds. If the mailbox is full, the loop comes round anyway.
+                process.loop().execute((_, _) -> {});
+            });
+            finish(load, process, role[0]);
+        }
+    }
+
+    private void open(LoadGenerator load, ClientProcess process, ClientLoad role) throws InterruptedException {
+        Supplier<ClientState> asking = () -> ask(process, role);
+        state = asking;
+        awaitOpen(load, asking);
+    }
+
+    private static void finish(LoadGenerator load, ClientProcess process, ClientLoad role)
+            throws InterruptedException {
+        if (!load.hasFailed()) {
+            process.loop().execute((_, _) -> role.drain());
+            ClientState last = awaitDrained(() -> ask(process, role));
+            load.statistics().finished(last.repeated, last.unfinished);
         }
     }
 
@@ -112,11 +169,11 @@ final class DatagramTarget implements LoadTarget {
         return now;
     }
 
-    private static ClientState ask(ClientProcess process, ClosedLoopLoad role) {
+    private static ClientState ask(ClientProcess process, ClientLoad role) {
         process.requireAlive();
         try {
             return process.loop().call((nowNanos, _) -> {
-                var view = role.client().view(nowNanos);
+                var view = role.client.view(nowNanos);
                 int acceptors = 0;
                 for (var acceptor : view.learner().acceptors()) {
                     acceptors += acceptor.registered() ? 1 : 0;

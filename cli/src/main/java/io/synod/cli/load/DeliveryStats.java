@@ -28,7 +28,7 @@ public final class DeliveryStats {
     }
 
     /** Records latencies alone, and so takes no lock. */
-    void timed(int count, long latencyNanos) {
+    void timed(long count, long latencyNanos) {
         latency.recordValueWithCount(Math.clamp(latencyNanos, 0, LATENCY_NANOS_MAX), count);
     }
 

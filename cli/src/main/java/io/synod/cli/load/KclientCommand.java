@@ -67,7 +67,7 @@ public final class KclientCommand implements Callable<Integer> {
         ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
         load.subscribe = subscribe == null ? null : LearnerAddress.of(subscribe, file);
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
-        LoadGenerator generator = target.generator(line -> {
+        LoadGenerator generator = target.generator(LoadGenerator.NO_RATE, line -> {
             out.println(line);
             out.flush();
             lines.append(line).append('\n');

@@ -75,16 +75,27 @@ public final class LoadStatistics {
         unknown.add(unfinished);
     }
 
-    void refused(ClientOutput.Refused outcome) {
-        refused.add(check(outcome.lane(), outcome.firstSerial(), outcome.count()));
+    /** Records latencies of values that are not counted as delivered. Any thread may call this. */
+    void waited(long count, long latencyNanos) {
+        deliveries.timed(count, latencyNanos);
     }
 
-    void unknown(ClientOutput.Unknown outcome) {
-        unknown.add(check(outcome.lane(), outcome.firstSerial(), outcome.count()));
+    /** Counts the values that had no outcome before, and returns how many those are. */
+    int refused(ClientOutput.Refused outcome) {
+        int fresh = check(outcome.lane(), outcome.firstSerial(), outcome.count());
+        refused.add(fresh);
+        return fresh;
     }
 
-    /** Returns how many of the serials are new. */
-    private int check(int lane, long firstSerial, int count) {
+    /** Counts the values that had no outcome before, and returns how many those are. */
+    int unknown(ClientOutput.Unknown outcome) {
+        int fresh = check(outcome.lane(), outcome.firstSerial(), outcome.count());
+        unknown.add(fresh);
+        return fresh;
+    }
+
+    /** Notes that serials have got an outcome, and returns how many of them are new. */
+    int check(int lane, long firstSerial, int count) {
         long expected = nextSerial[lane];
         if (firstSerial > expected) {
             skipped.add(firstSerial - expected);

@@ -19,10 +19,12 @@ public final class SoakLog implements AutoCloseable {
 
     private final BufferedWriter file;
     private final ProcessUsage usage;
+    private final int rate;
 
-    private SoakLog(BufferedWriter file, ProcessUsage usage) {
+    private SoakLog(BufferedWriter file, ProcessUsage usage, int rate) {
         this.file = file;
         this.usage = usage;
+        this.rate = rate;
     }
 
     /**
@@ -32,10 +34,17 @@ public final class SoakLog implements AutoCloseable {
      * @throws CommandFailure if the file cannot be written, or there is no cluster
      */
     public static SoakLog open(Path path, Path directory) {
+        return open(path, directory, LoadGenerator.NO_RATE);
+    }
+
+    /** Begins a file for a load that may have a fixed rate. Such a load has two more columns. */
+    static SoakLog open(Path path, Path directory, int rate) {
         ProcessUsage usage = new ProcessUsage(directory);
         try {
-            SoakLog log = new SoakLog(Files.newBufferedWriter(path), usage);
-            log.write("seconds,values,p50_us,p99_us,max_us," + String.join(",", usage.names()));
+            SoakLog log = new SoakLog(Files.newBufferedWriter(path), usage, rate);
+            log.write("seconds,values,p50_us,p99_us,max_us,"
+                    + (rate == LoadGenerator.NO_RATE ? "" : "p999_us,offered_values,")
+                    + String.join(",", usage.names()));
             return log;
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.USAGE, "--csv cannot be written: " + CommandFailure.text(e), e);
@@ -52,6 +61,10 @@ public final class SoakLog implements AutoCloseable {
         StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%.1f,%d,%d,%d,%d", seconds, values,
                 latencyNanos.getValueAtPercentile(50) / 1_000, latencyNanos.getValueAtPercentile(99) / 1_000,
                 latencyNanos.getMaxValue() / 1_000));
+        if (rate != LoadGenerator.NO_RATE) {
+            line.append(',').append(latencyNanos.getValueAtPercentile(99.9) / 1_000);
+            line.append(',').append(Math.round(rate * seconds));
+        }
         usage.values().forEach(value -> line.append(',').append(value));
         try {
             write(line.toString());

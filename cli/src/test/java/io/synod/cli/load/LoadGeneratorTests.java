@@ -7,6 +7,7 @@ import io.synod.cli.shared.CommandFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,63 @@ class LoadGeneratorTests {
         assertThat(report.delivered()).isBetween(20L, 999_999L).isGreaterThan(report.latencyNanos().getTotalCount());
         assertThat(report.latencyNanos().getMaxValue()).isLessThan(TimeUnit.SECONDS.toNanos(30));
         assertThat(lines).singleElement().asString().startsWith("   1 s");
+    }
+
+    @Test
+    void aStallThatOutlastsTheMeasurementCountsForEveryValueThatWasDue() throws InterruptedException {
+        List<Long> held = new ArrayList<>();
+        LoadReport report = new LoadGenerator(10, 64, 1_000, lines::add).run(load -> load.offer(dueNanos -> {
+            Arrays.stream(dueNanos).forEach(held::add);
+            if (held.size() == load.outstanding()) {
+                Thread.ofVirtual().start(() -> endAfterTheLoad(load, held));
+            } else if (held.size() > load.outstanding()) {
+                Arrays.stream(dueNanos).forEach(due -> load.done(1, due));
+            }
+        }), Duration.ZERO, Duration.ofMillis(300));
+        assertThat(report.delivered()).isZero();
+        assertThat(report.latencyNanos().getTotalCount()).isGreaterThanOrEqualTo(300);
+        assertThat(report.latencyNanos().getMaxValue()).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(280));
+        assertThat(report.toJson()).contains("\"keptUp\":false").doesNotContain("\"late\":0");
+    }
+
+    private static void endAfterTheLoad(LoadGenerator load, List<Long> held) {
+        try {
+            List<Long> window = List.copyOf(held);
+            var _ = load.awaitOver(HOUR);
+            window.forEach(due -> load.done(1, due));
+        } catch (InterruptedException e) {
+            load.fail(e);
+        }
+    }
+
+    @Test
+    void valuesOfTheWarmUpHaveNoLatencyAtAFixedRate() throws InterruptedException {
+        long minuteAgo = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
+        LoadReport report = new LoadGenerator(10, 64, 1_000, lines::add).run(
+                load -> load.offer(dueNanos -> load.done(dueNanos.length, minuteAgo)), Duration.ZERO,
+                Duration.ofMillis(50));
+        assertThat(report.latencyNanos().getMaxValue()).isLessThan(TimeUnit.SECONDS.toNanos(30));
+    }
+
+    @Test
+    void withoutARateTheWindowIsOfferedAndRefilled() throws InterruptedException {
+        List<Integer> batches = new ArrayList<>();
+        var _ = generator.run(load -> load.offer(dueNanos -> {
+            batches.add(dueNanos.length);
+            if (batches.size() < 3) {
+                load.done(3, dueNanos[0]);
+            } else {
+                load.done(batches.size() == 3 ? load.outstanding() : dueNanos.length, dueNanos[0]);
+                load.end();
+            }
+        }), HOUR, HOUR);
+        assertThat(batches).startsWith(10, 3, 3);
+    }
+
+    @Test
+    void aTargetThatKnowsOnlyClosedLoopsRefusesARate() {
+        assertThatThrownBy(() -> new LoadGenerator(10, 64, 1_000, lines::add).run(LoadGenerator::begin, HOUR, HOUR))
+                .hasMessage("this target cannot offer a fixed rate");
     }
 
     @Test
