@@ -20,6 +20,8 @@
     <guava.version>33.4.8-jre</guava.version>
     <jetcd.version>0.8.6</jetcd.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <jnats.version>2.20.5</jnats.version>
+    <kafka.version>4.2.1</kafka.version>
     <maven.install.skip>true</maven.install.skip>
     <!-- Only "tools/benchmarks/run peers" builds this module, up to its package, so the linters come before that. -->
     <synod.phase.lint>prepare-package</synod.phase.lint>
@@ -55,9 +57,29 @@
       <version>${jetcd.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.nats</groupId>
+      <artifactId>jnats</artifactId>
+      <version>${jnats.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.synod</groupId>
       <artifactId>synod-benchmarks</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-server</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>

@@ -4,35 +4,35 @@ import io.synod.benchmarks.harness.BenchCluster;
 import io.synod.benchmarks.harness.ClusterBenchmark;
 import io.synod.benchmarks.harness.Figure;
 import io.synod.benchmarks.harness.Jvm;
+import io.synod.benchmarks.harness.LoadSeries;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Results;
 import io.synod.benchmarks.harness.Span;
 import io.synod.benchmarks.harness.Testbed;
 import io.synod.benchmarks.harness.Timing;
+import io.synod.cli.load.LoadGenerator;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.Ranges;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code tools/benchmarks/run peers}. */
 @Command(name = "peers", description = {
         "Compares Synod with other replicated logs.",
-        "Each runs as three servers under one client; Synod as 'synod up' starts it, sealed. The usual run takes"
-                + " half an hour. "
+        "Each runs as three servers under one client; Synod sealed, with the JVM options of production. The usual run"
+                + " takes half an hour. "
                 + "In memory Aeron Cluster writes some gigabytes to /dev/shm."
 })
 final class PeersBenchmark extends ClusterBenchmark {
 
-    private static final int FIRST_PORT = 8_000;
     private static final int CALLERS_MAX = 1_000;
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     /** A replicated object begins with the log, of which learners in memory keep no snapshots. */
@@ -45,8 +45,9 @@ final class PeersBenchmark extends ClusterBenchmark {
     })
     private String workload = "append";
 
-    @Option(names = "--against", paramLabel = "jgroups|aeron|etcd", split = ",",
-            description = "The peers. Default: jgroups,aeron; for put-get jgroups, and etcd where that is on the path.")
+    @Option(names = "--against", paramLabel = "jgroups|aeron|etcd|kafka|nats", split = ",",
+            description = "The peers. Default: jgroups,aeron; for put-get jgroups,etcd. A peer whose server is not on "
+                    + "the path is left out.")
     private List<PeerSystem> peers = new ArrayList<>();
 
     @Option(names = "--points", paramLabel = "OUTSTANDINGxBYTES", split = ",",
@@ -63,8 +64,8 @@ final class PeersBenchmark extends ClusterBenchmark {
     private int turns = 3;
 
     @Option(names = "--seconds", paramLabel = "N",
-            description = "How long each point is under load, of which the last third is measured. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "How long each point is under load, of which the last two thirds are measured; for put-get"
+                    + " the last third. Default: ${DEFAULT-VALUE}.")
     private int seconds = 15;
 
     /** Runs one load on the system that is started. */
@@ -94,36 +95,29 @@ final class PeersBenchmark extends ClusterBenchmark {
                     "put-get has at most " + CALLERS_MAX + " callers, not " + point.outstanding());
         }
         if (peers.isEmpty()) {
-            peers = usualPeers();
+            peers = List.of(PeerSystem.JGROUPS, appends() ? PeerSystem.AERON : PeerSystem.ETCD);
         }
-        PeerSystem unfit = appends() ? PeerSystem.ETCD : PeerSystem.AERON;
-        require(!peers.contains(unfit), unfit.title() + " has no client for the workload " + workload);
+        for (PeerSystem peer : peers) {
+            require(appends() ? peer != PeerSystem.ETCD : peer == PeerSystem.JGROUPS || peer == PeerSystem.ETCD,
+                    peer.title() + " has no client for the workload " + workload);
+        }
     }
 
-    private static void require(boolean condition, String problem) {
+    static void require(boolean condition, String problem) {
         if (!condition) {
             throw new CommandFailure(ExitStatus.USAGE, problem);
         }
     }
 
-    private List<PeerSystem> usualPeers() {
-        if (appends()) {
-            return List.of(PeerSystem.JGROUPS, PeerSystem.AERON);
-        }
-        if (Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcd")))) {
-            return List.of(PeerSystem.JGROUPS, PeerSystem.ETCD);
-        }
-        System.err.println("etcd is left out: it is not on the path; install it, such as the package etcd-server");
-        return List.of(PeerSystem.JGROUPS);
-    }
-
     @Override
     protected void run(Testbed testbed) throws IOException, InterruptedException {
-        String[] columns =
-                Stream.concat(Stream.of("Synod"), peers.stream().map(PeerSystem::title)).toArray(String[]::new);
+        peers = PeerSystem.installed(peers);
+        List<String> columns = new ArrayList<>(List.of("Synod"));
+        for (PeerSystem peer : peers) {
+            columns.add(peer.label());
+        }
         try (Results results = new Results("storage | bytes | " + (appends() ? "outstanding" : "callers"),
-                appends() ? "values/s" : "operations/s", columns)) {
+                appends() ? "values/s" : "operations/s", columns.toArray(String[]::new))) {
             for (int turn = 0; turn < turns; turn++) {
                 for (Storage storage : storages) {
                     measureSynod(testbed.directory(), storage, results);
@@ -137,10 +131,13 @@ final class PeersBenchmark extends ClusterBenchmark {
 
     private void measureSynod(Path parent, Storage storage, Results results) throws IOException, InterruptedException {
         try (Testbed testbed = new Testbed(parent)) {
-            BenchCluster cluster = up(testbed, Jvm.CHECKOUT, 0, storage.upOptions(),
-                    storage == Storage.MEMORY && !appends() ? LONG_MEMORY : Map.of());
+            Map<String, String> environment = new HashMap<>(Jvm.asInProduction());
+            if (storage == Storage.MEMORY && !appends()) {
+                environment.putAll(LONG_MEMORY);
+            }
+            BenchCluster cluster = up(testbed, Jvm.CHECKOUT, 0, storage.upOptions(), environment);
             measure(appends()
-                    ? cluster::bench
+                    ? closedLoops(PeerSystem.startSynodClient(testbed, cluster))
                     : (point, timing) -> testbed.load(PeerSystem.JVM, PeerSystem.PACKAGE + "SynodPutGet", point, timing,
                             cluster.file()),
                     storage, results, 0);
@@ -151,19 +148,25 @@ final class PeersBenchmark extends ClusterBenchmark {
             throws IOException, InterruptedException {
         try (Testbed memory = new Testbed(Files.isWritable(SHARED_MEMORY) ? SHARED_MEMORY : parent);
                 Testbed testbed = new Testbed(parent)) {
-            int port = FIRST_PORT + portOffset();
+            int port = PeerSystem.FIRST_PORT + portOffset();
             peer.start(testbed, port, storage, (storage == Storage.MEMORY ? memory : testbed).directory(),
                     memory.directory());
-            Jvm client = PeerSystem.JVM.with("-Daeron.dir=" + memory.directory().resolve("driver-client"));
-            measure((point, timing) -> testbed.load(client, peer.program(appends() ? "Client" : "PutGet"), point,
-                    timing, port), storage, results, column);
+            measure(appends()
+                    ? closedLoops(peer.startClient(testbed, port, storage, memory.directory()))
+                    : (point, timing) -> testbed.load(PeerSystem.JVM, peer.program("PutGet"), point, timing, port),
+                    storage, results, column);
         }
+    }
+
+    private static Loader closedLoops(LoadSeries client) {
+        return (point, timing) -> Figure.read(client.run(point, LoadGenerator.NO_RATE, timing));
     }
 
     private void measure(Loader system, Storage storage, Results results, int column)
             throws IOException, InterruptedException {
-        Span measured = Span.seconds(seconds).times(1 / 3.0);
-        Timing timing = new Timing(measured.times(2), measured);
+        Span third = Span.seconds(seconds).times(1 / 3.0);
+        // One client appends at all points and warms up once. For put-get each point has a new client.
+        Timing timing = appends() ? new Timing(third, third.times(2)) : new Timing(third.times(2), third);
         // Servers begin with code that is not compiled yet.
         system.load(Point.BUSY, timing);
         for (Point point : points) {

@@ -19,6 +19,10 @@ class BenchmarkCommandTests {
             compare . --points 100                    | no such point: 100
             peers --workload put-get --points 2000x64 | at most 1000 callers
             peers --against etcd                      | etcd has no client for the workload append
+            peers --workload put-get --against kafka  | Kafka has no client for the workload put-get
+            latency --against aeron                   | Aeron Cluster has no client for a fixed rate
+            latency --shares 50,0                     | --shares
+            latency --warmup 0s                       | --warmup must be 2s or more
             networks --on moon                        | moon
             connections --seconds 0                   | --seconds
             library 0                                 | TURNS

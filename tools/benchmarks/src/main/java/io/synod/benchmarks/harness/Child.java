@@ -80,6 +80,12 @@ public final class Child implements AutoCloseable {
         }
     }
 
+    /** As {@link #awaitText(String)}, but takes no processor time while the process works for the planned time. */
+    void awaitText(String text, Span planned) throws IOException, InterruptedException {
+        var _ = process.waitFor(planned.toDuration());
+        awaitText(text);
+    }
+
     /** Writes a line to the standard input of the process. */
     public void tell(String line) throws IOException {
         requireNoFailure();

@@ -22,9 +22,14 @@ public record Figure(double perSecond, double p50Micros) {
      * @throws CommandFailure if there is no report
      */
     public static Figure read(String output) {
+        JsonNode report = report(output);
+        return new Figure(report.get(RATE).asDouble(), report.at("/latencyMicros/p50").asDouble());
+    }
+
+    /** Finds the report as {@link #read} does, and returns all of it. */
+    public static JsonNode report(String output) {
         String line = output.lines().filter(text -> text.startsWith("{\"" + RATE)).findFirst().orElseThrow(
                 () -> new CommandFailure(ExitStatus.FAILED, "a load printed no report, but: " + output));
-        JsonNode report = JsonMapper.shared().readTree(line);
-        return new Figure(report.get(RATE).asDouble(), report.at("/latencyMicros/p50").asDouble());
+        return JsonMapper.shared().readTree(line);
     }
 }

@@ -3,6 +3,7 @@ package io.synod.benchmarks.harness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How a program of the benchmarks is started: the options of its JVM, which are part of the method, and its class path.
@@ -21,8 +22,19 @@ public record Jvm(List<String> options, String classPath) {
 
     /** With the options of a service, but compiling earlier, since such a program is measured after seconds. */
     public static final Jvm LIKE_A_SERVICE =
-            PLAIN.with("@" + CHECKOUT.resolve("cli/src/main/resources/io/synod/cli/cluster/service.options"),
+            PLAIN.with("@" + CHECKOUT.resolve("cli/src/main/resources/io/synod/cli/cluster/local.options"),
                     "-XX:Tier4InvocationThreshold=10000");
+
+    /**
+     * Returns the environment in which {@code synod up} gives its services the JVM options of production. What the
+     * caller has in the same variable comes later, and wins.
+     */
+    public static Map<String, String> asInProduction() {
+        String variable = "SYNOD_CLI_JAVA_OPTS";
+        return Map.of(variable,
+                "-Dsynod.options=" + CHECKOUT.resolve("cli/src/main/resources/io/synod/cli/cluster/service.options")
+                        + " " + System.getenv().getOrDefault(variable, ""));
+    }
 
     /** Returns a JVM with further options, which win over the former ones. */
     public Jvm with(String... more) {
