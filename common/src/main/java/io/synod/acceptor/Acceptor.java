@@ -77,6 +77,7 @@ public class Acceptor implements Role {
     private final PromisePages pages;
     private final Registrations registrations;
     private final Trimming trimming;
+    private final Departure departure;
     private final LeaderContact leader = new LeaderContact();
     private final AcceptorCounters counters = new AcceptorCounters();
 
@@ -125,6 +126,7 @@ public class Acceptor implements Role {
         highestDurable = accepted.highest();
         pages = new PromisePages(settings, rules, accepted, formation);
         trimming = new Trimming(settings, rules, formation, accepted, counters);
+        departure = new Departure(settings, registrations);
         promised = recovered.promised();
         watermark = Math.max(recovered.trimPoint(), recovered.watermark());
         writtenWatermark = recovered.watermark();
@@ -185,7 +187,7 @@ public class Acceptor implements Role {
             case Prepare prepare -> onPrepare(from, prepare, nowNanos, effects);
             case Heartbeat heartbeat -> {
                 if (!isOfOtherLog(heartbeat.logId())) {
-                    onHeartbeat(heartbeat, nowNanos);
+                    onHeartbeat(heartbeat, nowNanos, effects);
                 }
             }
             case ResendRequest request -> onResendRequest(from, request, effects);
@@ -300,6 +302,16 @@ public class Acceptor implements Role {
     @Override
     public long nextDeadlineNanos() {
         return nextBeaconNanos;
+    }
+
+    @Override
+    public void leave(long nowNanos, Effects effects) {
+        departure.begin(memberships, nowNanos, effects);
+    }
+
+    @Override
+    public boolean hasLeft(long nowNanos) {
+        return departure.isOver(nowNanos);
     }
 
     // Phase 1
@@ -418,7 +430,7 @@ public class Acceptor implements Role {
 
     // Leaders
 
-    private void onHeartbeat(Heartbeat heartbeat, long nowNanos) {
+    private void onHeartbeat(Heartbeat heartbeat, long nowNanos, Effects effects) {
         // A leader whose ballot is below the promise has been preempted, even if it does not know so yet. So its
         // heartbeat does not count.
         if (!heartbeat.ballot().isBelow(promised)) {
@@ -426,7 +438,11 @@ public class Acceptor implements Role {
         }
         if (formation.status() == Status.VOTING) {
             watermark = Math.max(watermark, heartbeat.watermark());
-            heartbeatBallot = Ballot.max(heartbeatBallot, heartbeat.ballot());
+            if (heartbeat.ballot().isAbove(heartbeatBallot)) {
+                heartbeatBallot = heartbeat.ballot();
+                // Clients learn of a new leader from beacons, and their values wait until then.
+                sendBeacon(nowNanos, effects);
+            }
         }
     }
 
@@ -434,6 +450,7 @@ public class Acceptor implements Role {
         effects.send(registrations.forBeacons(), new AcceptorBeacon(formation.own(), formation.logId(),
                 formation.status(), promised, leader.ballot(), leader.silentMicros(nowNanos), accepted.trimPoint(),
                 watermark, highestAccepted(), accepted.stored(), accepted.isNearlyFull()));
+        departure.announce(memberships, effects);
         sendClockReading(nowNanos, effects);
     }
 

@@ -51,6 +51,8 @@ final class Locator {
         private final long giveUpNanos;
         private long nextNanos;
         private long waitNanos = WAIT_NANOS_MIN;
+        /** The position in {@link Locator#learners} of the learner that was asked last; -1 before the first send. */
+        private int askedOf = -1;
         private boolean answered;
         private int index = Located.UNKNOWN;
         private @Nullable Delivery delivery;
@@ -171,9 +173,9 @@ final class Locator {
                 continue;
             }
             if (nowNanos >= question.nextNanos) {
-                if (question.nextNanos != question.askedNanos) {
-                    // The question went unanswered, so try the next learner. Advance by only one learner per round,
-                    // however many questions are repeated.
+                if (question.askedOf == askedLast) {
+                    // The present learner has not answered, so try the next one. A question that an earlier learner
+                    // left unanswered must not move the client on, or it would keep returning to a dead learner.
                     learner = (askedLast + 1) % learners.size();
                 }
                 send(question, nowNanos, effects);
@@ -185,6 +187,7 @@ final class Locator {
 
     private void send(Question question, long nowNanos, Effects effects) {
         effects.send(learners.get(learner), question.message);
+        question.askedOf = learner;
         question.nextNanos = nowNanos + question.waitNanos;
         question.waitNanos = Math.min(2 * question.waitNanos, WAIT_NANOS_MAX);
     }

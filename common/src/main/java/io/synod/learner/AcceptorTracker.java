@@ -45,6 +45,7 @@ final class AcceptorTracker {
         LogId logId = LogId.UNKNOWN;
         boolean voting = true;
         boolean out;
+        boolean leaving;
         boolean registered;
         long spokeNanos;
         /**
@@ -285,6 +286,14 @@ final class AcceptorTracker {
         }
     }
 
+    /** Stops relying on an acceptor that is about to stop. The acceptor of this process outlives the learner. */
+    void onLeaving(int acceptor, long nowNanos) {
+        if (!hasReplicaHere() || acceptor != settings.replicaHere()) {
+            states[acceptor].leaving = true;
+            nextSourceCheckNanos = nowNanos;
+        }
+    }
+
     private void nameLog(State state, LogId named) {
         if (named.isKnown()) {
             if (!named.equals(state.logId)) {
@@ -366,11 +375,12 @@ final class AcceptorTracker {
         return false;
     }
 
-    /** Returns whether an acceptor votes in this learner's log and was heard recently. */
+    /** Returns whether an acceptor votes in this learner's log, was heard recently, and is not about to stop. */
     boolean speaks(int acceptor, long nowNanos) {
         State state = states[acceptor];
         return state.incarnation != 0
                 && state.voting
+                && !state.leaving
                 && isOfLog(acceptor)
                 && nowNanos - state.spokeNanos <= settings.sourceSilentNanos();
     }
@@ -433,7 +443,8 @@ final class AcceptorTracker {
             }
         }
         if (next != NO_ACCEPTOR) {
-            changeSource(next, speaks ? "sends no votes" : "is silent", nowNanos, effects);
+            String reason = speaks ? "sends no votes" : states[source].leaving ? "is stopping" : "is silent";
+            changeSource(next, reason, nowNanos, effects);
         }
     }
 
@@ -461,7 +472,10 @@ final class AcceptorTracker {
 
     private void changeSource(int next, String reason, long nowNanos, Effects effects) {
         effects.output(new LearnerNotice.SourceChanged(source, next, reason));
-        registerAtOnce(source, nowNanos);
+        // A source that is leaving goes on sending batches, so that none is missed before the next source sends them.
+        if (!states[source].leaving) {
+            registerAtOnce(source, nowNanos);
+        }
         registerAtOnce(next, nowNanos);
         source = next;
         sourceChangedNanos = nowNanos;

@@ -12,6 +12,7 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerMessage;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.ReadAnswer;
@@ -275,6 +276,11 @@ final class Decisions {
             case Heartbeat heartbeat -> {
                 if (heartbeat.logId().equals(logId())) {
                     acceptors.onHeartbeat(heartbeat.watermark());
+                }
+            }
+            case Leaving unused -> {
+                if (hear(from, nowNanos)) {
+                    acceptors.onLeaving(from.id(), nowNanos);
                 }
             }
             case ReadAnswer answer -> {

@@ -10,6 +10,7 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerMessage;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Message;
@@ -402,6 +403,7 @@ public final class Learner implements Role {
             case LearnerRegistered unused -> {}
             case Trimmed unused -> {}
             case Heartbeat unused -> {}
+            case Leaving unused -> {}
             case ReadAnswer unused -> {}
         }
     }

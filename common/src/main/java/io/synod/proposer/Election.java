@@ -171,6 +171,23 @@ final class Election {
         return highestSeen.round() < ProtocolLimits.ROUND_MAX;
     }
 
+    /** Returns whether this proposer is a member, and hears enough acceptors to be elected and to decide. */
+    boolean couldLead(long nowNanos) {
+        Quorums quorums = settings.quorums();
+        int heard = quorums.acceptors() - Integer.bitCount(awayBits(nowNanos));
+        return settings.layout().proposerIds().contains(settings.id())
+                && heard >= Math.max(quorums.phase1(), quorums.phase2());
+    }
+
+    /** The ballot of the other proposer whose heartbeats counted last; {@link Ballot#NONE} if there is none. */
+    Ballot leader() {
+        return leader;
+    }
+
+    Ballot highestSeen() {
+        return highestSeen;
+    }
+
     /** Returns a new ballot that is above all ballots seen so far. */
     Ballot nextBallot() {
         campaignNanos = Time.NO_DEADLINE;

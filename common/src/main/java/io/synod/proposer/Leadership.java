@@ -248,8 +248,9 @@ final class Leadership {
      * Proposes batches, repeats lost messages, and sends a heartbeat if one is due.
      *
      * @param watermark the highest instance up to which all instances are known to be decided
+     * @param holdsValues whether the waiting values must stay in the queue, because the leader is handing over
      */
-    void onRound(LogId logId, PhaseOne phaseOne, long watermark, long nowNanos, Effects out) {
+    void onRound(LogId logId, PhaseOne phaseOne, long watermark, boolean holdsValues, long nowNanos, Effects out) {
         batchDueNanos = Time.NO_DEADLINE;
         while (!undecided.isEmpty() && undecided.getFirst().instance() <= pipeline.watermark()) {
             queue.onDecided(undecided.removeFirst().values(), nowNanos);
@@ -257,7 +258,7 @@ final class Leadership {
         if (!recovered) {
             recover(phaseOne, nowNanos, out);
         }
-        if (recovered) {
+        if (recovered && !holdsValues) {
             proposeQueued(phaseOne, nowNanos, out);
         }
         pipeline.onRound(nowNanos, out);

@@ -19,7 +19,9 @@ import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PromisePage;
@@ -32,7 +34,6 @@ import io.synod.role.Effects;
 import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <caption>States</caption>
  * <tr><th>from</th><th>to</th><th>when</th></tr>
  * <tr><td>FOLLOWER</td><td>CANDIDATE</td><td>a phase-1 quorum of acceptors hears no leader, and the random wait is
- *     over</td></tr>
+ *     over; or the leader hands over to this proposer</td></tr>
  * <tr><td>CANDIDATE</td><td>LEADER</td><td>the promises of a phase-1 quorum cover the next instance</td></tr>
  * <tr><td>CANDIDATE</td><td>FOLLOWER</td><td>the proposer is preempted, hears a leader with a higher ballot, changes to
  *     another log, or finds no quorum in time</td></tr>
@@ -61,7 +62,8 @@ import org.jspecify.annotations.Nullable;
  * successor, it forwards those values, up to a size limit, and expects no answer. If the former leader is elected again
  * instead, it proposes the queued values itself.
  *
- * <p>A proposer that stops sends no message. Another proposer takes over when the acceptors notice the silence.
+ * <p>A leader that is stopped or removed hands over first (see {@link Succession}). If it cannot, another proposer
+ * takes over when the acceptors notice the silence.
  */
 public class Proposer implements Role {
 
@@ -91,6 +93,7 @@ public class Proposer implements Role {
     private final Probes probes;
     private final LogClock clock = new LogClock();
     private final MembershipChanges changes;
+    private final Succession succession;
     private List<NodeId> acceptors;
 
     private @Nullable Memberships memberships;
@@ -107,6 +110,8 @@ public class Proposer implements Role {
     private Ballot ballot = Ballot.NONE;
     private @Nullable PhaseOne phaseOne;
     private long candidateSinceNanos = Time.NEVER;
+    /** Whether this proposer campaigns because the leader has handed over. It then queues values as a leader does. */
+    private boolean isSuccessor;
 
     private long refusedNotVoting;
     private long refusedStorageFull;
@@ -136,6 +141,7 @@ public class Proposer implements Role {
         this.probes = new Probes(settings.timing(), random);
         this.changes = new MembershipChanges(settings.id(), rules, election, known,
                 new MemberChecks(settings, probes, election, known));
+        this.succession = new Succession(settings, election, clock);
     }
 
     @Override
@@ -174,13 +180,14 @@ public class Proposer implements Role {
     private void useMemberships(Memberships all) {
         leadership.useLevel((members == null ? all.newest() : members).level());
         leadership.useMembers(all, members);
+        succession.useLevel(all.newest().level());
         known.noteWatermark(all.settled());
     }
 
     /**
      * Switches to the membership that decides the next instance. The switch happens once all earlier instances are
      * decided (rules M1, M2). If this proposer was leading, it runs phase 1 among the new members at once, in order to
-     * become their leader too.
+     * become their leader too. If it is not one of them, it hands over.
      */
     private void followMembers(long nowNanos, Effects out) {
         Memberships all = memberships;
@@ -197,6 +204,8 @@ public class Proposer implements Role {
         useMemberships(all);
         if (led && due.layout().proposerIds().contains(settings.id()) && election.hasRoundsLeft()) {
             campaign(reason, nowNanos, out);
+        } else if (led) {
+            succession.handOverToAny(nowNanos);
         }
     }
 
@@ -205,6 +214,7 @@ public class Proposer implements Role {
         present = settings.withMembers(next.layout(), next.quorums());
         election.use(present);
         submissions.use(present);
+        succession.use(present);
         if (state == State.FOLLOWER) {
             formerWork = work();
             acceptors = present.layout().acceptorsById();
@@ -246,6 +256,8 @@ public class Proposer implements Role {
             case AcceptorBeacon beacon -> onBeacon(from, beacon, nowNanos);
             case ClockReading reading -> onClockReading(acceptorOfLog(from), reading, nowNanos);
             case Heartbeat heartbeat -> onHeartbeat(from, heartbeat, nowNanos, out);
+            case HandOver step -> onHandOver(from, step, nowNanos);
+            case Leaving unused -> succession.onLeaving(from);
             case Repropose request -> onRepropose(request, nowNanos);
             case Forward forward -> onForward(from, forward, nowNanos, out);
             case ForwardRefused refused -> submissions.onForwardRefused(refused, out);
@@ -358,6 +370,7 @@ public class Proposer implements Role {
         if (acceptor < 0) {
             return;
         }
+        succession.onBeacon(from);
         election.onBeacon(acceptor, from.incarnation(), beacon, nowNanos);
         if (election.isOfLog(acceptor) && beacon.status() == AcceptorBeacon.Status.VOTING) {
             known.noteWatermark(rules.decidedThrough(beacon.watermark(), beacon.trimPoint()));
@@ -409,6 +422,7 @@ public class Proposer implements Role {
         members = null;
         known.forget();
         submissions.drop();
+        succession.onOtherLog(out);
         out.output(new LogChanged(former, next));
     }
 
@@ -426,6 +440,13 @@ public class Proposer implements Role {
         }
     }
 
+    private void onHandOver(Sender from, HandOver step, long nowNanos) {
+        if (from.id() != settings.id() && step.logId().equals(election.logId())) {
+            known.noteWatermark(rules.decidedThrough(step.watermark(), 0));
+            succession.onMessage(from.id(), step, ballot, nowNanos);
+        }
+    }
+
     private void onRepropose(Repropose request, long nowNanos) {
         PhaseOne current = phaseOne;
         if (state == State.LEADER && current != null) {
@@ -437,7 +458,7 @@ public class Proposer implements Role {
         if (from.node().type() != NodeType.CLIENT) {
             return;
         }
-        if (state == State.LEADER) {
+        if (state == State.LEADER || isSuccessor) {
             submissions.onSubmitToLeader(from, submit, !isStorageFull(nowNanos), nowNanos, out);
         } else {
             submissions.onSubmitElsewhere(from, submit, nowNanos, out);
@@ -445,7 +466,7 @@ public class Proposer implements Role {
     }
 
     private void onForward(Sender from, Forward forward, long nowNanos, Effects out) {
-        if (state == State.LEADER) {
+        if (state == State.LEADER || isSuccessor) {
             submissions.onForwardToLeader(from, forward, !isStorageFull(nowNanos), nowNanos, out);
         } else {
             submissions.onForwardElsewhere(from, forward, nowNanos, out);
@@ -475,10 +496,15 @@ public class Proposer implements Role {
     public void onRound(long nowNanos, Effects out) {
         followMembers(nowNanos, out);
         probes.onRound(out);
+        if (succession.answer(state, known.watermark(), nowNanos, out)) {
+            campaign("the leader hands over", nowNanos, out);
+            isSuccessor = true;
+        }
+        succession.onRound(state, ballot, known.watermark(), pipeline.isIdle(), nowNanos, out);
         switch (state) {
             case FOLLOWER -> {
                 submissions.forwardLeftover(nowNanos, out);
-                if (election.isTimeToCampaign(nowNanos)) {
+                if (succession.mayCampaign() && election.isTimeToCampaign(nowNanos)) {
                     campaign("a phase-1 quorum of acceptors hears no leader", nowNanos, out);
                 }
             }
@@ -505,7 +531,7 @@ public class Proposer implements Role {
         if (all != null && !all.newest().equals(members)) {
             leadership.endAfter(all.start() - 1);
         }
-        leadership.onRound(election.logId(), current, known.watermark(), nowNanos, out);
+        leadership.onRound(election.logId(), current, known.watermark(), succession.holdsValues(), nowNanos, out);
     }
 
     /** Adopts each proposed membership once its instance and all earlier instances are decided (rules M1, M4). */
@@ -569,6 +595,26 @@ public class Proposer implements Role {
         return changes.view(all, all.newest().equals(members), state == State.LEADER ? leadership : null, nowNanos);
     }
 
+    /**
+     * Begins to pass the leadership to another proposer. Call this on the loop's thread.
+     *
+     * @return null if the hand-over has begun; a {@link HandOverEnded} is then output within four leader timeouts.
+     *     Otherwise why no hand-over is needed or possible
+     */
+    public @Nullable HandOverEnded handOver(int successorId, long nowNanos) {
+        return succession.handOver(successorId, state, nowNanos);
+    }
+
+    @Override
+    public void leave(long nowNanos, Effects out) {
+        succession.leave(nowNanos);
+    }
+
+    @Override
+    public boolean hasLeft(long nowNanos) {
+        return succession.hasLeft(state, ballot, nowNanos);
+    }
+
     private Work work() {
         return new Work(formerWork.instances + pipeline.instancesDecided(),
                 formerWork.values + leadership.valuesProposed(),
@@ -617,6 +663,7 @@ public class Proposer implements Role {
         }
         State from = state;
         state = to;
+        isSuccessor = false;
         out.output(new LeadershipChanged(from, to, ballot, firstInstance, reason));
     }
 
@@ -624,22 +671,17 @@ public class Proposer implements Role {
     public long nextDeadlineNanos() {
         PhaseOne current = phaseOne;
         long pages = current == null ? Time.NO_DEADLINE : current.nextDeadlineNanos();
-        return switch (state) {
-            case FOLLOWER -> Math.min(election.nextDeadlineNanos(), submissions.leftoverUntilNanos());
+        long campaignNanos = succession.mayCampaign() ? election.nextDeadlineNanos() : Time.NO_DEADLINE;
+        return Math.min(succession.nextDeadlineNanos(), switch (state) {
+            case FOLLOWER -> Math.min(campaignNanos, submissions.leftoverUntilNanos());
             case CANDIDATE -> Math.min(pages, candidateSinceNanos + settings.timing().candidateNanosMax());
             case LEADER -> Math.min(pages, leadership.nextDeadlineNanos(known.watermark()));
-        };
+        });
     }
 
     /** Returns the state at {@code nowNanos}. Call this on the loop's thread; any thread may read the result. */
     public ProposerView view(long nowNanos) {
         boolean leads = state == State.LEADER;
-        List<ProposerView.AcceptorPeer> peers = new ArrayList<>();
-        for (int acceptor = 0; acceptor < acceptors.size(); acceptor++) {
-            if (members == null || members.layout().acceptorIds().contains(acceptor)) {
-                peers.add(peer(acceptor, nowNanos));
-            }
-        }
         return new ProposerView(
                 settings.id(),
                 state,
@@ -658,7 +700,7 @@ public class Proposer implements Role {
                 queue.values(),
                 queue.bytes(),
                 stats(),
-                peers,
+                AcceptorPeers.of(present.layout().acceptorNodes(), election, pipeline, nowNanos),
                 memberships == null || !memberships.leaveOut(settings.layout().proposer(settings.id())));
     }
 
@@ -674,22 +716,5 @@ public class Proposer implements Role {
                 refusedStorageFull,
                 work.mismatches,
                 implausible);
-    }
-
-    private ProposerView.AcceptorPeer peer(int acceptor, long nowNanos) {
-        AcceptorBeacon beacon = election.beaconOf(acceptor);
-        RetransmissionTimer timer = pipeline.timer(acceptor);
-        long heardNanos = election.heardNanos(acceptor);
-        return new ProposerView.AcceptorPeer(
-                acceptor,
-                beacon == null || election.isSilent(acceptor, nowNanos) ? null : beacon.status(),
-                beacon == null ? Ballot.NONE : beacon.promised(),
-                beacon == null ? StorageId.UNKNOWN : beacon.storageId(),
-                beacon == null ? LogId.UNKNOWN : beacon.logId(),
-                beacon == null ? 0 : beacon.trimPoint(),
-                heardNanos == Time.NEVER ? -1 : (nowNanos - heardNanos) / 1_000_000,
-                timer.srttNanos() / 1_000,
-                timer.rtoNanos() / 1_000,
-                pipeline.isFull(acceptor));
     }
 }

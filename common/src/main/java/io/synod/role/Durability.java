@@ -12,10 +12,12 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -75,6 +77,8 @@ public enum Durability {
             case LearnerRegistered unused -> NOW;
             case Heartbeat unused -> NOW;
             case LeaderHint unused -> NOW;
+            case HandOver unused -> NOW;
+            case Leaving unused -> NOW;
             // The position of a value in a decided instance follows from the log, so it does not depend on the sender's
             // store.
             case Locate unused -> NOW;

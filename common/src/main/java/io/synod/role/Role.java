@@ -82,6 +82,17 @@ public interface Role {
      */
     default void onStorageFailed(String reason, long nowNanos, Effects effects) {}
 
+    /**
+     * Called when the node is about to shut down in an orderly way. The role passes its duties on to other nodes, and
+     * otherwise works as before. A further call changes nothing.
+     */
+    default void leave(long nowNanos, Effects effects) {}
+
+    /** Returns whether the role has passed its duties on since {@link #leave}, or has given up trying. */
+    default boolean hasLeft(long nowNanos) {
+        return true;
+    }
+
     /** Called once before the node shuts down in an orderly way. This is the role's last chance to send messages. */
     default void onStop(long nowNanos, Effects effects) {}
 }

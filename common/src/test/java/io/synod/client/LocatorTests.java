@@ -13,6 +13,7 @@ import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.message.Located;
+import io.synod.role.Effects;
 import org.junit.jupiter.api.Test;
 
 /** The index of a value before which values of others stand in the instance. */
@@ -85,6 +86,19 @@ class LocatorTests {
         decideBehindOthers(pair, pair.takeOne());
         pair.pass(30);
         assertThat(pair.takeAsked()).extracting(asked -> asked.to().id()).startsWith(0, 1, 0);
+    }
+
+    @Test
+    void staysWithTheNextLearnerWhenMoreQuestionsToTheSilentOneAreRepeated() {
+        Locator locator = new Locator(new ClusterLayout(3, 3, 2, false).learnerNodes());
+        Effects effects = new Effects();
+        for (int millis = 0; millis <= 6; millis++) {
+            if (millis < 2) {
+                locator.ask(LOG, 1 + millis, OTHERS, 1, millis * MILLIS);
+            }
+            locator.onRound(millis * MILLIS, effects);
+        }
+        assertThat(effects.now()).extracting(sent -> sent.to().id()).containsExactly(0, 0, 1, 1);
     }
 
     @Test

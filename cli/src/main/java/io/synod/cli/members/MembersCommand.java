@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,8 @@ import tools.jackson.databind.node.ObjectNode;
                 + "you may switch it off when the command returns.",
         "\"move ROLE ID HOST:PORT\" tells the cluster a member's new address.",
         "\"replace ROLE ID\" starts a local process that replaces the member, whether the member is dead or alive. "
-                + "With HOST:PORT it uses a process that you started. After synod init --add, HOST alone is enough."
+                + "With HOST:PORT it uses a process that you started. After synod init --add, HOST alone is enough.",
+        "\"lead ID\" makes the leader hand over to the proposer or replica with that id."
 })
 public final class MembersCommand implements Callable<Integer> {
 
@@ -56,7 +59,15 @@ public final class MembersCommand implements Callable<Integer> {
 
     /** The changes that the command can make to a member. */
     enum Action {
-        add, remove, move, replace
+        add, remove, move, replace, lead
+    }
+
+    /** The words that a shell offers for the role. */
+    static final class RoleNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of("acceptor", "proposer", "learner", "replica").iterator();
+        }
     }
 
     @Mixin
@@ -65,8 +76,10 @@ public final class MembersCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}")
     private @Nullable Action action;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", description = "acceptor, proposer, learner, replica")
-    private @Nullable NodeType type;
+    /** After {@code lead}, the id stands in this place. */
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", completionCandidates = RoleNames.class,
+            description = "acceptor, proposer, learner, replica")
+    private @Nullable String roleName;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "ID", description = "the id of the member")
     private @Nullable Integer id;
@@ -101,20 +114,30 @@ public final class MembersCommand implements Callable<Integer> {
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
         ClusterFile file = cluster.read();
         MembersCalls calls = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
-        JsonNode members = action == null ? calls.look() : change(action, calls, progress);
+        JsonNode members = action == null ? calls.look()
+                : action == Action.lead ? calls.lead(leaderId()) : change(action, calls, progress);
         // The file of a cluster on this host has just been changed with the members.
         Roster roster = cluster.isElsewhere() ? calls.roster() : Roster.find(cluster.read(), cluster.calls(file));
         progress.clear();
         Path elsewhere = cluster.file();
-        if (action != null && elsewhere != null) {
+        if (action != null && action != Action.lead && elsewhere != null) {
             Site.follow(elsewhere, roster, progress::line);
         }
         print(withAddresses(members, roster));
         return ExitStatus.OK.code();
     }
 
+    private int leaderId() {
+        String text = roleName;
+        if (text == null || !text.matches("[0-9]{1,9}") || id != null || phase1 != null || phase2 != null) {
+            throw new CommandFailure(ExitStatus.USAGE, "lead takes only the id of a proposer or replica, as in lead 1");
+        }
+        return Ranges.within("ID", Integer.parseInt(text), 0, NodeType.IDS_MAX - 1);
+    }
+
     private JsonNode change(Action what, MembersCalls calls, Progress progress) throws IOException {
-        NodeType role = type;
+        NodeType role = Arrays.stream(NodeType.values()).filter(type -> type.name().equalsIgnoreCase(roleName))
+                .findFirst().orElse(null);
         Integer number = id;
         String where = address;
         if (role == null || role == NodeType.CLIENT || number == null) {

@@ -25,6 +25,7 @@ public final class MembersCalls {
     private static final Duration LOOK_MAX = Duration.ofSeconds(2);
     private static final long LOOK_MILLIS = 100;
     private static final int CONFLICT = 409;
+    private static final int GATEWAY_TIMEOUT = 504;
     private static final List<Integer> REFUSED = List.of(401, 403, CONFLICT);
 
     private final ServiceCalls calls;
@@ -144,6 +145,50 @@ public final class MembersCalls {
             }
             requireTimeLeft(number, "the leader changed or was busy");
         }
+    }
+
+    /**
+     * Makes a proposer the leader. If the leader changes meanwhile, the next leader is asked.
+     *
+     * @return who belongs to the cluster then
+     * @throws CommandFailure if that proposer does not take over
+     */
+    public JsonNode lead(int id) {
+        while (true) {
+            Rest rest = leads(look()) ? leader : null;
+            if (rest != null && handOver(rest, id)) {
+                return look();
+            }
+            requireTimeLeft(0, "no proposer leads");
+            progress.accept("no proposer leads");
+            Pause.millis(LOOK_MILLIS);
+        }
+    }
+
+    /** Returns false if the proposer that is asked has lost its leadership in another way. */
+    private static boolean handOver(Rest rest, int id) {
+        Rest.Answer answer;
+        try {
+            answer = rest.post(PATH + "/leader", "{\"leader\":" + id + "}", ANSWER_MAX);
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.UNKNOWN,
+                    rest.name() + " did not answer: 'synod members' says who leads", e);
+        }
+        if (answer.isOk()) {
+            return true;
+        }
+        JsonNode view = answer.status() == CONFLICT ? look(rest) : null;
+        if (view != null && !leads(view)) {
+            return false;
+        }
+        throw switch (answer.status()) {
+            case GATEWAY_TIMEOUT ->
+                    new CommandFailure(ExitStatus.UNKNOWN, answer.problem() + "; 'synod members' says who leads");
+            case 404 -> new CommandFailure(ExitStatus.REFUSED,
+                    rest.name() + " leads and cannot hand over: that takes version 0.4.0 and 'synod upgrade'");
+            default -> new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                    "the leader has not handed over: " + answer.problem());
+        };
     }
 
     /** @param number the number of the proposed membership; 0 if nothing was proposed */

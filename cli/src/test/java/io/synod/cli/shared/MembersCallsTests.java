@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A change of members follows the leadership, so that an election does not make a command fail. */
 @Timeout(60)
@@ -104,6 +106,30 @@ class MembersCallsTests {
 
         assertThat(change(AMPLE)).isEqualTo(2);
         assertThat(asked).containsExactly(0, 1);
+    }
+
+    private void lead(int id) {
+        ClusterFile cluster =
+                ClusterFile.of("paxos.cluster.name=orders\npaxos.cluster.replicas=" + zero.udp() + "," + one.udp());
+        new MembersCalls(cluster, ServiceCalls.plain(), AMPLE, _ -> {}).lead(id);
+    }
+
+    @Test
+    void theNextLeaderIsAskedToHandOver() {
+        replies.add(new Reply(409, "proposer 0 does not lead", () -> leader = 1));
+
+        lead(2);
+
+        assertThat(asked).containsExactly(0, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"409, REFUSED", "403, REFUSED", "504, UNKNOWN", "503, FAILED"})
+    void aHandOverThatFailsGivesTheReason(int status, ExitStatus expected) {
+        replies.add(new Reply(status, "the reason", () -> {}));
+
+        assertThatThrownBy(() -> lead(1)).hasMessageContaining("the reason").isInstanceOfSatisfying(
+                CommandFailure.class, failure -> assertThat(failure.status()).isEqualTo(expected));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.synod.protocol.codec;
 
 import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.SubmitRefused;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,27 @@ final class Codes {
             case VOTING -> 2;
             case OUT -> 3;
             case REJOINING -> 4;
+        };
+    }
+
+    static byte of(HandOver.Step step) {
+        return switch (step) {
+            case ASK -> 1;
+            case READY -> 2;
+            case NOT_READY -> 3;
+            case STOPPING -> 4;
+            case LEAD -> 5;
+        };
+    }
+
+    static HandOver.@Nullable Step step(int code) {
+        return switch (code) {
+            case 1 -> HandOver.Step.ASK;
+            case 2 -> HandOver.Step.READY;
+            case 3 -> HandOver.Step.NOT_READY;
+            case 4 -> HandOver.Step.STOPPING;
+            case 5 -> HandOver.Step.LEAD;
+            default -> null;
         };
     }
 

@@ -25,10 +25,12 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -119,6 +121,8 @@ final class MessageDecoder {
                     case KEY_LOCATED -> keyLocated(in);
                     case MEMBERSHIP -> membership(in);
                     case LOG_ENDED -> new LogEnded(knownLogId(in));
+                    case HAND_OVER -> handOver(in);
+                    case LEAVING -> new Leaving();
                     case READ_QUESTION -> new ReadQuestion(in.getLong(), knownLogId(in));
                     case READ_ANSWER ->
                             new ReadAnswer(in.getLong(), knownLogId(in), knownStorageId(in), instance(in));
@@ -180,6 +184,12 @@ final class MessageDecoder {
         AcceptRefused.Reason reason = Codes.acceptRefusedReason(in.getUnsignedByte());
         in.require(reason != null);
         return reason == null ? null : new AcceptRefused(ballot, instance, reason);
+    }
+
+    private @Nullable HandOver handOver(WireReader in) {
+        HandOver.Step step = Codes.step(in.getUnsignedByte());
+        in.require(step != null);
+        return step == null ? null : new HandOver(step, knownLogId(in), ballot(in), instance(in), in.getLong());
     }
 
     private @Nullable AcceptorBeacon acceptorState(WireReader in) {

@@ -20,10 +20,12 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -98,6 +100,12 @@ final class MessageEncoder {
                 ballot(heartbeat.ballot(), out);
                 out.putLong(heartbeat.watermark());
             }
+            case HandOver handOver -> {
+                out.put(Codes.of(handOver.step())).putLong(handOver.logId().value());
+                ballot(handOver.ballot(), out);
+                out.putLong(handOver.watermark()).putLong(handOver.readyNanos());
+            }
+            case Leaving unused -> {}
             case AcceptorBeacon state -> acceptorState(state, out);
             case RegisterLearner hi ->
                     out.putLong(hi.logId().value()).putLong(hi.delivered())

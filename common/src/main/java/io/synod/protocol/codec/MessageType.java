@@ -13,10 +13,12 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -80,7 +82,9 @@ public enum MessageType {
     MEMBERSHIP(34, MembershipUpdate.class),
     READ_QUESTION(35, ReadQuestion.class),
     READ_ANSWER(36, ReadAnswer.class),
-    LOG_ENDED(37, LogEnded.class);
+    LOG_ENDED(37, LogEnded.class),
+    HAND_OVER(38, HandOver.class),
+    LEAVING(39, Leaving.class);
 
     /** The type code of a frame that holds a fragment of a message instead of a whole message. */
     public static final int FRAGMENT_CODE = 127;
@@ -169,6 +173,8 @@ public enum MessageType {
             case LocateKey unused -> LOCATE_KEY;
             case KeyLocated unused -> KEY_LOCATED;
             case LogEnded unused -> LOG_ENDED;
+            case HandOver unused -> HAND_OVER;
+            case Leaving unused -> LEAVING;
             case MembershipUpdate unused -> MEMBERSHIP;
             case ReadQuestion unused -> READ_QUESTION;
             case ReadAnswer unused -> READ_ANSWER;

@@ -10,6 +10,7 @@ public sealed interface LearnerMessage extends Message
         Challenge,
         Heartbeat,
         LearnerRegistered,
+        Leaving,
         Locate,
         LocateKey,
         ReadAnswer,

@@ -26,10 +26,12 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -120,6 +122,9 @@ final class Samples {
             case KEY_LOCATED ->
                     new KeyLocated(first(), sessionId(), number(), random.nextInt(3), random.nextInt(5), digest());
             case MEMBERSHIP -> new MembershipUpdate(memberships());
+            case HAND_OVER -> new HandOver(HandOver.Step.values()[random.nextInt(HandOver.Step.values().length)],
+                    new LogId(random.nextLong() | 1), ballot(), instance(), random.nextLong());
+            case LEAVING -> new Leaving();
             case LOG_ENDED -> new LogEnded(new LogId(random.nextLong() | 1));
             case READ_QUESTION -> new ReadQuestion(random.nextLong(), new LogId(random.nextLong() | 1));
             case READ_ANSWER ->

@@ -42,7 +42,12 @@ class EmbeddedMembersTests {
         try (Members members = new Members(directory, 3)) {
             members.startAll(node -> node.keyFile(keys));
             assertThat(Counter.at(members.synod(0)).call().add(1)).isEqualTo(1);
+            await().atMost(SOON).until(() -> lead(members, 1) && lead(members, 0));
+            assertThat(members.call(0, "/actuator/members/leader", "{\"leader\":7}").body())
+                    .contains("not-handed-over", "proposer 7 is not a member");
             members.synod(0).close();
+            assertThat(members.call(1, "/actuator/members", null).body()
+                    + members.call(2, "/actuator/members", null).body()).as("handed over").contains("\"leads\":true");
             assertThat(Counter.at(members.synod(1)).call().add(1)).isEqualTo(2);
             assertThat(Counter.at(members.start(0, node -> node.keyFile(keys))).read().sum()).isEqualTo(2);
         }
@@ -55,6 +60,16 @@ class EmbeddedMembersTests {
                 assertThat(Counter.at(client).call().add(1)).isEqualTo(3);
             }
         }
+    }
+
+    /** Asks each of three members to hand over to one of them, and returns whether the leader has done so. */
+    private static boolean lead(Members members, int id) throws IOException, InterruptedException {
+        for (int asked = 0; asked < 3; asked++) {
+            if (members.call(asked, "/actuator/members/leader", "{\"leader\":" + id + "}").statusCode() == 200) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Test

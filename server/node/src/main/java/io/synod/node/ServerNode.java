@@ -79,6 +79,7 @@ public final class ServerNode implements AutoCloseable {
     private final List<RolePart> parts = new ArrayList<>();
     private final NodeViews views;
     private final DropLog dropLog;
+    private final Leave leave;
     /** The actions that close the stores, in the reverse order of opening. */
     private final Deque<Runnable> stores;
     /** Whether this class runs the loop, and so must wait for its end. */
@@ -135,6 +136,7 @@ public final class ServerNode implements AutoCloseable {
         }
         this.views = new NodeViews(loop, node, probes);
         this.dropLog = new DropLog(node, transport.endpoint());
+        this.leave = new Leave(loop, roles);
     }
 
     private static List<Role> present(@Nullable Role... roles) {
@@ -275,6 +277,15 @@ public final class ServerNode implements AutoCloseable {
             dropLog.start();
             StartLog.write(core, transport);
         }
+    }
+
+    /**
+     * Prepares the node's stop, so that writers need not wait for it: a leader hands over, and learners are told to
+     * take their batches elsewhere. The node goes on serving calls. Call this first of all when the node is to stop,
+     * and not on the loop's thread. The call usually takes a few round trips, and at most 2 s.
+     */
+    public void leave() {
+        Threads.despiteInterrupt(leave);
     }
 
     /**

@@ -80,6 +80,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     private final Mistakes mistakes;
     private final Upgrade upgrade;
     private final Recoveries recoveries;
+    private final HandOvers handOvers;
     private final Excluder excluder;
     private final Readers readers;
     private final FollowedLog followed;
@@ -154,7 +155,8 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
                 mistakes, faults, trace);
         this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, mistakes, faults);
         this.recoveries = new Recoveries(events, random.fork("recoveries"), options, this, hangs, faults);
-        listeners.addAll(List.of(hangs, recoveries, survivors));
+        this.handOvers = new HandOvers(events, random.fork("hand-overs"), options, this, faults, trace);
+        listeners.addAll(List.of(handOvers, hangs, recoveries, survivors));
     }
 
     /** How many hosts of a type there are, members or not. */
@@ -213,6 +215,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
 
     ClusterChecker checker() {
         return checker;
+    }
+
+    HandOvers handOvers() {
+        return handOvers;
     }
 
     LearnerStores learnerStores() {

@@ -35,6 +35,10 @@ final class DirectedRun {
         }
     }
 
+    long nowNanos() {
+        return events.nowNanos();
+    }
+
     Host host(String name) {
         return cluster.hosts().stream().filter(host -> host.toString().equals(name)).findFirst().orElseThrow();
     }

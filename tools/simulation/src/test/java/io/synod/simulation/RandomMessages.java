@@ -20,10 +20,12 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
+import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Located;
@@ -72,6 +74,8 @@ final class RandomMessages {
                 () -> new AcceptRefused(ballot(), first(), oneOf(AcceptRefused.Reason.values())),
                 () -> new Trimmed(position()),
                 () -> new Heartbeat(log(), ballot(), position()),
+                () -> new HandOver(oneOf(HandOver.Step.values()), log, ballot(), position(), random.nextLong()),
+                Leaving::new,
                 this::beacon,
                 () -> new RegisterLearner(log(), position(), random.nextBoolean()),
                 () -> new LearnerRegistered(log(), position(), position(), random.nextBoolean()),

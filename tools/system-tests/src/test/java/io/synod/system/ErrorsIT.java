@@ -52,8 +52,12 @@ class ErrorsIT {
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
             "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412");
-    /** The one needs more streams than learners remember, and the other as many WebSockets as a service takes. */
-    private static final Set<String> TOO_COSTLY = Set.of("POST /api/appends 410", "GET /ws/submit 503");
+    /**
+     * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
+     * just after it has answered.
+     */
+    private static final Set<String> TOO_COSTLY =
+            Set.of("POST /api/appends 410", "GET /ws/submit 503", "POST /actuator/members/leader 504");
     private static final String APPEND = "{\"values\":[{\"value\":\"x\",\"streams\":[\"s\"]}]}";
     private static final String NO_TOKEN = "urn:synod:problem:no-token";
     private static final String ROLE_TOO_SMALL = "urn:synod:problem:role-too-small";
@@ -194,6 +198,10 @@ class ErrorsIT {
                 "'x' is no node");
         expect("POST /actuator/members 409", json(cluster, "proposer-0", "/actuator/members", "{}"),
                 "nothing would change");
+        expect("POST /actuator/members/leader 400", json(cluster, "proposer-0", "/actuator/members/leader", "{}"),
+                "the id of a proposer");
+        expect("POST /actuator/members/leader 409",
+                json(cluster, "proposer-0", "/actuator/members/leader", "{\"leader\":9}"), "proposer ");
         expect("POST /actuator/rejoin 409", json(cluster, "acceptor-0", "/actuator/rejoin", "{}"), "nothing to rejoin");
         expect("POST /actuator/backup 400", json(cluster, LEARNER, "/actuator/backup", "{\"copy\":\"a b\"}"),
                 "up to 64 letters");

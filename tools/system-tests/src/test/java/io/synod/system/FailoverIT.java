@@ -96,6 +96,21 @@ class FailoverIT {
         }
 
         @Test
+        void anOperatorMovesTheLeaderWhichHandsBackWhenItIsRestarted() {
+            Feed feed = Feed.continuing(cluster);
+            String former = cluster.leader(PROPOSERS);
+            String other = other(PROPOSERS, former);
+            String id = other.substring("proposer-".length());
+            write(cluster, feed);
+            cluster.synod().run("members", "lead", id).requireOk();
+            assertThat(cluster.role(other, "proposer").path("state").asString("")).isEqualTo("LEADER");
+            cluster.synod().run("restart", "proposer", id).requireOk();
+            assertThat(cluster.log(other)).contains("has handed over");
+            write(cluster, feed);
+            requireAll(cluster, feed);
+        }
+
+        @Test
         void aLeaderThatHearsNobodyStepsDownAndTheOtherLeads() {
             Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
             Feed feed = Feed.continuing(cluster);

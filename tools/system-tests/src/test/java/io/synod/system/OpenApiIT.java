@@ -263,6 +263,7 @@ class OpenApiIT {
         call(206, file, "", "Range", "bytes=1-");
         call(204, "POST /actuator/backup", "{\"copy\":\"c\",\"drop\":true}");
         call(404, file, "", "Accept", "*/*");
+        call(200, "POST /actuator/members/leader", "{\"leader\":0}");
         call(200, "GET /actuator/rejoin", "");
         call(409, "POST /actuator/rejoin", "");
         call(200, "POST /actuator/trim", "{\"instance\":1}");

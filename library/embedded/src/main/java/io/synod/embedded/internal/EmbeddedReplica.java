@@ -75,6 +75,12 @@ final class EmbeddedReplica implements AutoCloseable {
         return closed;
     }
 
+    /** Hands the replica's duties over to the other members, and then closes it. */
+    void leave() {
+        node.leave();
+        close();
+    }
+
     @Override
     public void close() {
         PeriodicTask growing = growth;

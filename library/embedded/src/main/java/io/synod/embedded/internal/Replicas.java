@@ -54,7 +54,7 @@ public final class Replicas {
                     throw new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed");
                 }
                 return replica;
-            }, replica::close);
+            }, replica::leave);
         } catch (RuntimeException | Error e) {
             replica.close();
             throw e;

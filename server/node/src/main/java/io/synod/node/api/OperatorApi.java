@@ -17,10 +17,12 @@ import static io.synod.node.problem.ProblemType.MAY_NOT_TRIM;
 import static io.synod.node.problem.ProblemType.MEMBERS_STAY;
 import static io.synod.node.problem.ProblemType.NOT_DELIVERED;
 import static io.synod.node.problem.ProblemType.NOT_FOUND;
+import static io.synod.node.problem.ProblemType.NOT_HANDED_OVER;
 import static io.synod.node.problem.ProblemType.NO_QUORUM;
 import static io.synod.node.problem.ProblemType.NO_STORE;
 import static io.synod.node.problem.ProblemType.STOPPED;
 import static io.synod.node.problem.ProblemType.TRIM_BLOCKED;
+import static io.synod.node.problem.ProblemType.UNKNOWN;
 import static io.synod.protocol.RoleType.ACCEPTOR;
 import static io.synod.protocol.RoleType.LEARNER;
 import static io.synod.protocol.RoleType.PROPOSER;
@@ -30,6 +32,7 @@ import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.learner.Backups;
 import io.synod.node.learner.Trims;
+import io.synod.node.proposer.LeaderCalls;
 import io.synod.node.proposer.MemberCalls;
 import java.util.List;
 
@@ -105,6 +108,27 @@ public final class OperatorApi {
             .handledBy(served -> request -> request.json(served.node().proposer().members().change(request.find("put"),
                     request.find("remove"), request.integer("phase1"), request.integer("phase2"),
                     request.integer("level"), request::audit)));
+
+    static final Call MOVE_LEADER = new Call("POST", "/actuator/members/leader", "moveLeader",
+            "Have the leader hand over to another proposer")
+            .at(PROPOSER)
+            .describedAs("At the leader, from protocol level 4 on. Answered when that proposer leads. If it does not"
+                    + " take over, the leader goes on. synod members lead uses this call.")
+            .curl("curl -H 'Content-Type: application/json' -d '{\"leader\":1}'"
+                    + " http://PROPOSER/actuator/members/leader")
+            .parameter(integer(BODY, "leader", "The id of the proposer or replica that is to lead").with("minimum", 0)
+                    .required())
+            .body(new Content(Call.JSON, null, "{'leader':1}"))
+            .answer(200, "That proposer leads", json(LeaderCalls.Leader.class, "{'leader':1}"))
+            .problem(400, "No such id", "leader must be the id of a proposer, a whole number from 0", BAD_REQUEST)
+            .problem(409,
+                    "This proposer does not lead, the protocol level is below 4, or that proposer is no member, is"
+                            + " silent or cannot lead",
+                    "proposer 1 does not answer", NOT_HANDED_OVER)
+            .problem(504, "That proposer was told to lead, and may yet be elected",
+                    "proposer 1 was told to lead, but was not elected in time", UNKNOWN)
+            .handledBy(served -> request -> request.json(
+                    served.node().proposer().leader().moveTo(request.integer("leader"), request::audit)));
 
     static final Call STANDING = new Call("GET", "/actuator/rejoin", "readRejoin",
             "Ask whether an acceptor votes")
@@ -199,8 +223,8 @@ public final class OperatorApi {
             .body(bytes(Call.BYTES))
             .answer(204, "The file is stored");
 
-    static final List<Call> ALL =
-            List.of(TRIM, MEMBERS, CHANGE_MEMBERS, STANDING, REJOIN, BACKUP, BACKUP_FILE, CONTINUE, RESTORE);
+    static final List<Call> ALL = List.of(TRIM, MEMBERS, CHANGE_MEMBERS, MOVE_LEADER, STANDING, REJOIN, BACKUP,
+            BACKUP_FILE, CONTINUE, RESTORE);
 
     private OperatorApi() {}
 }

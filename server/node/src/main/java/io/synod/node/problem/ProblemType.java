@@ -58,6 +58,7 @@ public enum ProblemType {
     NO_QUORUM("Too few acceptors answered"),
     CANNOT_REJOIN("The acceptor cannot rejoin"),
     MEMBERS_STAY("The members cannot change so now"),
+    NOT_HANDED_OVER("The leader has not handed over"),
 
     // Any call may end with these types.
     OVERLOADED("Overloaded"),

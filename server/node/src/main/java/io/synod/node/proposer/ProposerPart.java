@@ -23,6 +23,7 @@ import io.synod.proposer.ProposerSettings;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.OutputSink;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The proposer of a node, which has no store. Thread-safe. */
@@ -38,12 +39,14 @@ public final class ProposerPart implements RolePart {
     private final ProposerProbe probe;
     private final ProposerStatusLogger statusLogger;
     private final MemberCalls members;
+    private final LeaderCalls leader;
 
     public ProposerPart(NodeCore core, Proposer role) {
         this.probe = new ProposerProbe(role);
         this.statusLogger =
                 new ProposerStatusLogger(core.description().id(), core.statusLog(ProposerStatusLogger.class));
         this.members = new MemberCalls(core.loop(), core.node(), role);
+        this.leader = new LeaderCalls(core.loop(), role, core.description().timing().leaderTimeout());
     }
 
     /**
@@ -93,6 +96,10 @@ public final class ProposerPart implements RolePart {
         return members;
     }
 
+    public LeaderCalls leader() {
+        return leader;
+    }
+
     @Override
     public RoleProbe<ProposerView> probe() {
         return probe;
@@ -100,6 +107,6 @@ public final class ProposerPart implements RolePart {
 
     @Override
     public OutputSink outputs() {
-        return statusLogger;
+        return OutputSink.toAll(List.of(statusLogger, leader));
     }
 }

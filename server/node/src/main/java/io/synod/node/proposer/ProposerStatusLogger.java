@@ -1,6 +1,7 @@
 package io.synod.node.proposer;
 
 import io.synod.logging.Logger;
+import io.synod.proposer.HandOverEnded;
 import io.synod.proposer.LeadershipChanged;
 import io.synod.proposer.LogChanged;
 import io.synod.proposer.Proposer;
@@ -26,6 +27,9 @@ final class ProposerStatusLogger implements OutputSink {
                     to);
         } else if (output instanceof LeadershipChanged changed) {
             log(changed);
+        } else if (output instanceof HandOverEnded ended) {
+            log.info("Proposer {} has {} over: {}", id,
+                    ended.result() == HandOverEnded.Result.LEADS ? "handed" : "not handed", ended.inWords());
         }
     }
 

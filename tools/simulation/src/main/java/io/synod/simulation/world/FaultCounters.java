@@ -38,6 +38,8 @@ public final class FaultCounters {
     public long otherFounders;
     /** The hosts that kept running when a new log began. */
     public long survivors;
+    /** The hand-overs after which the successor led. */
+    public long handOvers;
     public long upgrades;
     public long mistakes;
 
@@ -85,6 +87,7 @@ public final class FaultCounters {
         repeatedRestores += other.repeatedRestores;
         otherFounders += other.otherFounders;
         survivors += other.survivors;
+        handOvers += other.handOvers;
         upgrades += other.upgrades;
         mistakes += other.mistakes;
     }
@@ -103,6 +106,6 @@ public final class FaultCounters {
                 + " changes of members, " + recoveries + " recoveries (" + restores + " from a backup, "
                 + repeatedRestores + " from the same again, " + otherFounders + " with other members; " + survivors
                 + " survivors), "
-                + upgrades + " upgrades, " + mistakes + " mistakes of operators";
+                + handOvers + " hand-overs, " + upgrades + " upgrades, " + mistakes + " mistakes of operators";
     }
 }

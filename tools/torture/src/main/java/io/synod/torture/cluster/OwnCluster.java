@@ -78,10 +78,21 @@ public final class OwnCluster implements AutoCloseable {
      */
     public static OwnCluster prepare(String name, int acceptors, int proposers, int learners, List<String> properties,
             Progress progress) throws IOException {
+        return prepare(name, acceptors, proposers, learners, 0, properties, progress);
+    }
+
+    /** Prepares a cluster of replicas in the same way. */
+    public static OwnCluster prepareReplicas(String name, int replicas, List<String> properties, Progress progress)
+            throws IOException {
+        return prepare(name, 0, 0, 0, replicas, properties, progress);
+    }
+
+    private static OwnCluster prepare(String name, int acceptors, int proposers, int learners, int replicas,
+            List<String> properties, Progress progress) throws IOException {
         String unique = name + "-" + LocalCluster.randomHex(4);
         return prepare(name,
-                offset -> new ClusterPlan(unique, acceptors, proposers, learners, 0, offset, ClusterPlan.NO_TRIMMER,
-                        false),
+                offset -> new ClusterPlan(unique, acceptors, proposers, learners, replicas, offset,
+                        ClusterPlan.NO_TRIMMER, false),
                 Layout.Services::new, (launch, _) -> launch, properties, progress);
     }
 
@@ -320,7 +331,7 @@ public final class OwnCluster implements AutoCloseable {
     /** Returns the process whose proposer leads; null if none says so. */
     public @Nullable ServiceName leader() {
         for (ServiceName service : services()) {
-            if (service.type() == NodeType.PROPOSER && state(service).report().leads()) {
+            if (service.type().hosts(RoleType.PROPOSER) && state(service).report().leads()) {
                 return service;
             }
         }

@@ -12,7 +12,9 @@ import io.synod.cli.shared.Progress;
 import io.synod.client.Client;
 import io.synod.client.ClientSettings;
 import io.synod.cluster.ClusterFile;
-import io.synod.protocol.NodeType;
+import io.synod.cluster.Ranges;
+import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import io.synod.torture.cluster.OwnCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,14 +32,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code synod failover} measures under load for how long nothing is decided when the leader is killed. The help does
- * not list it.
+ * {@code synod failover} measures under load for how long nothing is decided when the leader is killed or stopped. The
+ * help does not list it.
  */
 @Command(
         name = "failover",
         hidden = true,
         description = {
-                "Repeatedly kills the leader of a temporary cluster under load, and measures how long delivery pauses.",
+                "Repeatedly kills or stops the leader of a temporary cluster under load, and measures how long "
+                        + "delivery pauses.",
                 "The exit status is 0 only if every pause was shorter than a second."
         })
 public final class FailoverCommand implements Callable<Integer> {
@@ -51,7 +55,7 @@ public final class FailoverCommand implements Callable<Integer> {
     private static final int SEVERAL = 1_000;
 
     @Option(names = "--kills", paramLabel = "N", defaultValue = "100",
-            description = "How many times to kill the leader. Default: ${DEFAULT-VALUE}.")
+            description = "How many times to kill or stop the leader. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
     @Option(names = {"-o", "--outstanding"}, paramLabel = "N", defaultValue = "100",
@@ -62,6 +66,13 @@ public final class FailoverCommand implements Callable<Integer> {
             description = "How many proposers the cluster has. Default: ${DEFAULT-VALUE}.")
     private int proposers;
 
+    @Option(names = "--replicas", paramLabel = "N",
+            description = "Use a cluster of N replicas, 3 or more, instead of a process for each role.")
+    private @Nullable Integer replicas;
+
+    @Option(names = "--orderly", description = "Stop the leader with SIGTERM instead of killing it.")
+    private boolean orderly;
+
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
     private CommandSpec spec;
@@ -69,7 +80,12 @@ public final class FailoverCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        OwnCluster cluster = OwnCluster.prepare("failover", 3, proposers, 1, PROPERTIES, progress);
+        if (replicas != null && spec.commandLine().getParseResult().hasMatchedOption("--proposers")) {
+            throw new CommandFailure(ExitStatus.USAGE, "--replicas and --proposers exclude each other");
+        }
+        OwnCluster cluster = replicas == null ? OwnCluster.prepare("failover", 3, proposers, 1, PROPERTIES, progress)
+                : OwnCluster.prepareReplicas("failover",
+                        Ranges.within("--replicas", replicas, 3, Quorums.ACCEPTORS_MAX), PROPERTIES, progress);
         Histogram pauses = new Histogram(3);
         try (OnSignal _ = OnSignal.undo(cluster::close); OwnCluster running = cluster) {
             running.startAll(WAIT_SECONDS_MAX);
@@ -78,8 +94,9 @@ public final class FailoverCommand implements Callable<Integer> {
         cluster.delete();
         PrintWriter out = spec.commandLine().getOut();
         out.printf(Locale.ROOT,
-                "leader killed %d times; nothing delivered for, in ms: min %.0f, p50 %.0f, p90 %.0f, max %.0f%n", kills,
-                pauses.getMinValue() / 1e6, pauses.getValueAtPercentile(50) / 1e6,
+                "leader %s %d times; nothing delivered for, in ms: min %.0f, p50 %.0f, p90 %.0f, max %.0f%n",
+                orderly ? "stopped" : "killed", kills, pauses.getMinValue() / 1e6,
+                pauses.getValueAtPercentile(50) / 1e6,
                 pauses.getValueAtPercentile(90) / 1e6, pauses.getMaxValue() / 1e6);
         out.flush();
         return (pauses.getMaxValue() / 1e9 < PAUSE_SECONDS_MAX ? ExitStatus.OK : ExitStatus.FAILED).code();
@@ -95,7 +112,7 @@ public final class FailoverCommand implements Callable<Integer> {
             awaitMore(statistics);
             for (int i = 1; i <= kills; i++) {
                 process.requireAlive();
-                long pauseNanos = kill(cluster, statistics);
+                long pauseNanos = end(cluster, orderly ? cluster::stop : cluster::kill, statistics);
                 pauses.recordValue(pauseNanos);
                 spec.commandLine().getErr().printf(Locale.ROOT, "%d: %.0f ms%n", i, pauseNanos / 1e6);
                 spec.commandLine().getErr().flush();
@@ -103,17 +120,18 @@ public final class FailoverCommand implements Callable<Integer> {
         }
     }
 
-    /** Kills the leader once, and brings it back. Returns the longest time in which nothing was delivered meanwhile. */
-    static long kill(OwnCluster cluster, LoadStatistics statistics) throws InterruptedException {
+    /** Ends the leader once, and brings it back. Returns the longest time in which nothing was delivered meanwhile. */
+    static long end(OwnCluster cluster, Consumer<List<ServiceName>> how, LoadStatistics statistics)
+            throws InterruptedException {
         ServiceName leader = awaitLeader(cluster, null);
         statistics.takeLongestPauseNanos();
-        cluster.kill(List.of(leader));
+        how.accept(List.of(leader));
         awaitLeader(cluster, leader);
         awaitMore(statistics);
         long pauseNanos = statistics.takeLongestPauseNanos();
         cluster.start(leader);
         await("all proposers", () -> cluster.services().stream()
-                .filter(service -> service.type() == NodeType.PROPOSER)
+                .filter(service -> service.type().hosts(RoleType.PROPOSER))
                 .allMatch(service -> cluster.get(service, "/actuator/health/readiness") != null));
         awaitMore(statistics);
         return pauseNanos;

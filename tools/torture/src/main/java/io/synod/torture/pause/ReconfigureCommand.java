@@ -109,7 +109,8 @@ public final class ReconfigureCommand implements Callable<Integer> {
             FailoverCommand.awaitMore(statistics);
             TimeUnit.NANOSECONDS.sleep(warmup.toNanos());
             for (int i = 0; i < kills; i++) {
-                measure("leader killed", () -> FailoverCommand.kill(cluster, statistics), process, statistics);
+                measure("leader killed", () -> FailoverCommand.end(cluster, cluster::kill, statistics), process,
+                        statistics);
             }
             for (Change change : CHANGES) {
                 measure(change.toString(), () -> make(cluster, change), process, statistics);
