@@ -2,6 +2,7 @@ package io.synod.cli.load;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.runtime.Activities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +25,9 @@ public final class LoadGenerator {
     public static final int NO_RATE = 0;
     /** The highest fixed rate, in values a second. */
     public static final int RATE_MAX = 10_000_000;
+
+    /** The name under which a flight recording has the {@linkplain Activities activity} of measuring. */
+    public static final String MEASUREMENT = "measurement";
 
     private static final int SOAK_SECONDS = 10;
     /** Longer than any target waits for its last operation. */
@@ -262,6 +266,7 @@ public final class LoadGenerator {
             lineNanos = now;
             lineDelivered = delivered;
         }
+        Activities.record(MEASUREMENT, System.nanoTime() - start);
         return report(lineNanos - start, lineDelivered - deliveredBefore, target.resent() - resentBefore, all);
     }
 

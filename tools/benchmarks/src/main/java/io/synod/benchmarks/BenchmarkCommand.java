@@ -2,6 +2,7 @@ package io.synod.benchmarks;
 
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Span;
+import io.synod.benchmarks.stalls.StallsBenchmark;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ConfigurationException;
@@ -28,7 +29,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 ConnectionsBenchmark.class, LibraryBenchmark.class, EmbeddedBenchmark.class, StreamsBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
-                RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class
+                RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class,
+                StallsBenchmark.class, IdleBenchmark.class
         })
 public final class BenchmarkCommand {
 
