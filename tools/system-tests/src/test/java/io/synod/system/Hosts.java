@@ -40,7 +40,6 @@ final class Hosts implements AutoCloseable {
                     """);
 
     private final Path directory;
-    private final Path classCache;
     private final String network = "synod-" + UUID.randomUUID().toString().substring(0, 8);
     private final List<String> hosts = new ArrayList<>();
 
@@ -49,13 +48,9 @@ final class Hosts implements AutoCloseable {
                 && Commands.run(COMMAND_MAX, List.of("unshare", "--net", "--mount", "true")).exit() == 0;
     }
 
-    /**
-     * @param directory an empty directory
-     * @param classCache the file from which the replicas load their classes; it is made if it is missing
-     */
-    Hosts(Path directory, Path classCache) throws IOException {
+    /** @param directory an empty directory */
+    Hosts(Path directory) throws IOException {
         this.directory = directory;
-        this.classCache = classCache;
         Path bin = Files.createDirectory(directory.resolve("bin"));
         for (Map.Entry<String, String> program : PROGRAMS.entrySet()) {
             Path script =
@@ -71,21 +66,6 @@ final class Hosts implements AutoCloseable {
                 ip address add 10.0.0.254/24 dev switch
                 ip link set switch up
                 """);
-        if (!Files.exists(classCache)) {
-            makeClassCache();
-        }
-    }
-
-    /**
-     * Starts one replica at the desk, and keeps its classes. With them each later start takes less than half the time.
-     */
-    private void makeClassCache() {
-        ok("""
-                mkdir ../training && cd ../training
-                SYNOD_JAVA_OPTS='%s -XX:AOTCacheOutput=%s -Dspring.context.exit=onRefresh' \\
-                  synod run replica-0 --paxos.cluster.replica-count=3
-                """.formatted(Synod.QUICK_START, classCache));
-        assertThat(classCache).isNotEmptyFile();
     }
 
     /** The directory in which commands at the desk run. */
@@ -117,7 +97,7 @@ final class Hosts implements AutoCloseable {
         return List.of("ip", "netns", "exec", network, "env", "-C", desk().toString(), "-u", "SYNOD_TOKEN_FILE",
                 "PATH=" + directory.resolve("bin") + ":" + System.getenv("PATH"), "HOSTS=" + directory,
                 "NETWORK=" + network, "SYNOD_BUILD=skip",
-                "SYNOD_JAVA_OPTS=" + Synod.QUICK_START + " -XX:AOTCache=" + classCache, "bash", "-ec", lines);
+                "SYNOD_JAVA_OPTS=" + Synod.QUICK_START, "bash", "-ec", lines);
     }
 
     Commands.Ended run(String lines) {

@@ -35,9 +35,6 @@ class ProceduresIT {
     private static final int UNREACHABLE = 5;
 
     @TempDir
-    private static Path caches;
-
-    @TempDir
     private Path directory;
 
     private Hosts hosts;
@@ -103,7 +100,7 @@ class ProceduresIT {
     @BeforeEach
     void setUpThreeHosts() throws IOException {
         Requirement.NAMESPACES.orSkip(getClass(), Hosts.arePossible());
-        hosts = new Hosts(directory, caches.resolve("replica.aot"));
+        hosts = new Hosts(directory);
         for (int id = 0; id < 3; id++) {
             hosts.add(address(id));
         }
