@@ -315,7 +315,7 @@ public final class Client implements Role {
         locator.onRound(nowNanos, effects);
         releaseOutcomes(effects);
         if (isIdle(nowNanos)) {
-            leave(nowNanos, effects);
+            goAway(nowNanos, effects);
         }
     }
 
@@ -341,7 +341,7 @@ public final class Client implements Role {
         return true;
     }
 
-    private void leave(long nowNanos, Effects effects) {
+    private void goAway(long nowNanos, Effects effects) {
         if (submits) {
             for (Lane lane : lanes) {
                 lane.leave(effects);
