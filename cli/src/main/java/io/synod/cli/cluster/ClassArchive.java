@@ -3,6 +3,7 @@ package io.synod.cli.cluster;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.Progress;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -42,6 +44,8 @@ public record ClassArchive(Path file, List<Path> classPath) {
     private static final String TRAINING_RUN = "io.synod.client.service.training.AotTrainingRun";
     private static final String TRAINING_JAR = "training.jar";
     private static final Instant TRAINING_TIME = Instant.parse("2026-01-01T00:00:00Z");
+    private static final String FAILURE_LOG = "training-failed.log";
+    private static final Duration RETRY_AFTER = Duration.ofHours(1);
     private static final int MAKING_SECONDS_MAX = 180;
 
     /**
@@ -60,6 +64,7 @@ public record ClassArchive(Path file, List<Path> classPath) {
                 try (FileChannel turn = FileChannel.open(directory.resolve("training.lock"), CREATE, WRITE);
                         FileLock _ = turn.lock()) {
                     if (!Files.exists(file)) {
+                        requireNoRecentFailure(directory);
                         progress.line("preparing fast starts, which is done once for each JDK and set of libraries");
                         archive.make(directory);
                     }
@@ -72,6 +77,15 @@ public record ClassArchive(Path file, List<Path> classPath) {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return null;
+        }
+    }
+
+    /** A training run that fails may take minutes, which a service that is restarted must not wait for each time. */
+    private static void requireNoRecentFailure(Path directory) throws IOException {
+        Path failed = directory.resolve(FAILURE_LOG);
+        if (Files.exists(failed)
+                && Files.getLastModifiedTime(failed).toInstant().plus(RETRY_AFTER).isAfter(Instant.now())) {
+            throw new IOException("the training run failed within the last hour; delete " + failed + " to try again");
         }
     }
 
@@ -146,8 +160,11 @@ public record ClassArchive(Path file, List<Path> classPath) {
         try {
             if (!process.waitFor(MAKING_SECONDS_MAX, TimeUnit.SECONDS) || process.exitValue() != 0
                     || !Files.exists(whole)) {
-                throw new IOException("the training run failed, see " + log);
+                Path kept = Files.move(log, directory.resolve(FAILURE_LOG), StandardCopyOption.REPLACE_EXISTING);
+                throw new IOException("the training run failed, see " + kept);
             }
+            // The JVM does not check the contents, so a power cut must not leave half a cache under the final name.
+            new Disk().sync(whole);
             removeOld(directory);
             Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {

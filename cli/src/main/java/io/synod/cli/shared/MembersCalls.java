@@ -154,12 +154,19 @@ public final class MembersCalls {
      * @throws CommandFailure if that proposer does not take over
      */
     public JsonNode lead(int id) {
+        boolean hasAsked = false;
         while (true) {
             Rest rest = leads(look()) ? leader : null;
             if (rest != null && handOver(rest, id)) {
                 return look();
             }
-            requireTimeLeft(0, "no proposer leads");
+            hasAsked |= rest != null;
+            try {
+                requireTimeLeft(0, "no proposer leads");
+            } catch (CommandFailure late) {
+                throw hasAsked ? new CommandFailure(ExitStatus.UNKNOWN,
+                        "the leader changed during the hand-over: 'synod members' says who leads", late) : late;
+            }
             progress.accept("no proposer leads");
             Pause.millis(LOOK_MILLIS);
         }

@@ -77,8 +77,11 @@ final class EmbeddedReplica implements AutoCloseable {
 
     /** Hands the replica's duties over to the other members, and then closes it. */
     void leave() {
-        node.leave();
-        close();
+        try {
+            node.leave();
+        } finally {
+            close();
+        }
     }
 
     @Override
