@@ -2,6 +2,7 @@ package io.synod.client;
 
 import io.synod.protocol.SessionId;
 import io.synod.role.Effects;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Sends the blocks of a lane while its session is open, and resends them after a refusal, a loss or a timeout. */
@@ -107,10 +108,21 @@ final class BlockSender {
      *     oldest block
      */
     void resend(boolean everything, long nowNanos, Effects effects) {
-        long bytesMax = everything ? RESEND_BURST_BYTES : 1;
+        resendExcept(block -> false, everything ? RESEND_BURST_BYTES : 1, nowNanos, effects);
+    }
+
+    /**
+     * Sends the blocks to a newly chosen proposer, except those that it has. A client that has tried an unreachable
+     * leader comes back to the proposer that forwards its blocks, and second copies would crowd that proposer's line.
+     */
+    void resendAfterMove(ProposerChoice proposers, long nowNanos, Effects effects) {
+        resendExcept(proposers::wasGiven, RESEND_BURST_BYTES, nowNanos, effects);
+    }
+
+    private void resendExcept(Predicate<Block> skipped, long bytesMax, long nowNanos, Effects effects) {
         long bytes = 0;
         for (Block block : outstanding.blocks()) {
-            if (!block.buffered && !block.waiting && bytes < bytesMax) {
+            if (!block.buffered && !block.waiting && bytes < bytesMax && !skipped.test(block)) {
                 bytes += block.entries.length();
                 send(block, nowNanos, effects);
             }

@@ -327,8 +327,10 @@ final class Lane {
             counters.timeout();
         }
         sendControl(effects);
-        if (state == State.OPEN) {
+        if (state == State.OPEN && timedOut) {
             sender.resend(moved || timer.isTimeForAll(), nowNanos, effects);
+        } else if (state == State.OPEN) {
+            sender.resendAfterMove(proposers, nowNanos, effects);
         }
         timer.restart(state != State.OPEN || !outstanding.blocks().isEmpty() || renewalsLeft > 0, nowNanos);
     }

@@ -44,6 +44,8 @@ final class ProposerChoice {
     private Ballot leaderBallot = Ballot.NONE;
     private long answeredNanos;
     private long moves;
+    /** The value of {@link #moves} just after the last move to a newly elected leader. */
+    private long movesAtElection;
     private LogId logId = LogId.UNKNOWN;
     private Links links = Links.NONE;
 
@@ -95,13 +97,20 @@ final class ProposerChoice {
         // Allow time for the rest of the path too. The leader sends one copy of the bytes to each acceptor, perhaps all
         // through the same network connection, and one acceptor sends a copy to the client.
         long onward = bytes * (layout.acceptors() + 1);
-        return links.areUsed() ? wait.dueNanos(links.to(node()), block.lastSentNanos, answerNanos, onward, nowNanos)
+        // After a hint, the block is still in the link to the former proposer.
+        NodeId to = block.moves == moves && isProposer(block.proposer) ? layout.proposer(block.proposer) : node();
+        return links.areUsed() ? wait.dueNanos(links.to(to), block.lastSentNanos, answerNanos, onward, nowNanos)
                 : nowNanos;
     }
 
     /** Returns whether the block was last sent to the chosen proposer, and may still be on its way there. */
     boolean isOnItsWay(Block block, long nowNanos) {
         return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
+    }
+
+    /** Returns whether the block was last sent over the link to the chosen proposer, with no election since. */
+    boolean wasGiven(Block block) {
+        return links.areUsed() && block.proposer == current && block.moves >= movesAtElection;
     }
 
     /** Switches to the proposers of a new membership. */
@@ -206,6 +215,7 @@ final class ProposerChoice {
         // which is needed because a leader forgets the values that it received before its new ballot.
         if (leader != current || !first) {
             moveTo(leader, nowNanos);
+            movesAtElection = moves;
         }
     }
 

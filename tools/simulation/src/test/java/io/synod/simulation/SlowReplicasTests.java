@@ -28,9 +28,6 @@ class SlowReplicasTests {
     private static final int VALUE_BYTES = 1_000;
     private static final int OUTSTANDING = 100;
 
-    /** With about one seed in eight, a client that cannot reach the leader's host misses deadlines at 1 Mbit/s. */
-    private static final long SEED = 2;
-
     /** A cluster that has a leader and a client, and whose lines have no bound until a test slows them. */
     private static final class Replicas {
         final DirectedRun run;
@@ -49,7 +46,7 @@ class SlowReplicasTests {
             Options calm = CalmOptions.ofEthernet(new ClusterLayout(count, count, count, true), network);
             WorkloadOptions load = new WorkloadOptions(WorkloadOptions.Pattern.STEADY, calm.load().intervalNanosMean(),
                     1, VALUE_BYTES, deadlineNanos, Long.MAX_VALUE, 0, 0, 0);
-            run = new DirectedRun(new Options(SEED, calm.mix(), calm.faultyNanos(), calm.cluster(), network,
+            run = new DirectedRun(new Options(calm.seed(), calm.mix(), calm.faultyNanos(), calm.cluster(), network,
                     calm.disk(), calm.faults(), calm.learnerFaults(), load, calm.members(),
                     ApplicationOptions.NONE), roles);
             run.run(4 * SECOND);
@@ -113,6 +110,7 @@ class SlowReplicasTests {
 
         assertThat(replicas.load(20)).isGreaterThan(0.25);
         replicas.assertEveryValueIsDecidedInTime();
+        assertThat(replicas.sentPerValueByte(List.of(replicas.client))).isLessThan(1.25);
     }
 
     @ParameterizedTest(name = "{0} replicas, {1} kbit/s")
