@@ -83,8 +83,8 @@ final class CongestionControl {
     private static final long PATH_BYTES_PER_NANO = 1;
 
     private final RoundTrip roundTrip;
-    private final int chunkBytes;
-    private final int bytesMin;
+    private int chunkBytes;
+    private int bytesMin;
     private double window;
     private boolean slowStart = true;
     private int bufferBytes = Integer.MAX_VALUE;
@@ -116,9 +116,14 @@ final class CongestionControl {
      */
     CongestionControl(RoundTrip roundTrip, int chunkBytes) {
         this.roundTrip = roundTrip;
-        this.chunkBytes = chunkBytes;
-        this.bytesMin = Math.max(WINDOW_BYTES_MIN, 2 * chunkBytes);
+        useChunkBytes(chunkBytes);
         this.window = 2.0 * bytesMin;
+    }
+
+    /** Sets the length of a full fragment. */
+    void useChunkBytes(int bytes) {
+        chunkBytes = bytes;
+        bytesMin = Math.max(WINDOW_BYTES_MIN, 2 * bytes);
     }
 
     int windowBytes() {

@@ -1,6 +1,7 @@
 package io.synod.link;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Mixing;
 import io.synod.protocol.codec.Acknowledgement;
 import io.synod.protocol.codec.DatagramWriter;
 import io.synod.protocol.codec.EncodedMessage;
@@ -9,6 +10,7 @@ import io.synod.protocol.codec.LinkFrames;
 import io.synod.protocol.codec.RejectReason;
 import io.synod.protocol.message.Message;
 import io.synod.role.LinkState;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ public final class Link implements LinkState {
     private final LinkPool pool;
     private final boolean toClient;
     private final RoundTrip roundTrip = new RoundTrip();
+    private final PathMtu path;
     private final LinkSender sender;
     private LinkReceiver receiver;
 
@@ -61,7 +64,8 @@ public final class Link implements LinkState {
     public Link(LinkPool pool, boolean toClient) {
         this.pool = pool;
         this.toClient = toClient;
-        this.sender = new LinkSender(pool, roundTrip, toClient);
+        this.path = new PathMtu(pool.datagramBytesMax, roundTrip, (int) Mixing.mix(pool.firstNumber()));
+        this.sender = new LinkSender(pool, roundTrip, path, toClient);
         this.receiver = new LinkReceiver(pool, toClient);
     }
 
@@ -82,6 +86,22 @@ public final class Link implements LinkState {
     /** Sends the fragments that are due, as far as congestion control allows. */
     public void transmit(Output out, long nowNanos) {
         sender.transmit(out, nowNanos);
+    }
+
+    /** The size of datagrams that the path to the peer carries. It applies at every protocol level. */
+    public PathMtu path() {
+        return path;
+    }
+
+    /**
+     * Sends the probe of the path that is due, if any. If the path turns out to be too narrow for the queued fragments,
+     * {@link #transmit} becomes due.
+     */
+    public void probe(Consumer<PathMtu.Probe> out, long nowNanos) {
+        if (nowNanos >= path.dueNanos()) {
+            path.onDue(out, nowNanos);
+            sender.followPath(nowNanos);
+        }
     }
 
     /** Adds this node's timestamp and an echo of the peer's timestamp to a datagram that is about to be sent. */

@@ -1,7 +1,6 @@
 package io.synod.link;
 
 import io.synod.protocol.Mixing;
-import io.synod.protocol.codec.LinkFrames;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class LinkPool {
     /** The shorter timeout that replaces {@link #UNTOUCHED_NANOS_MAX} when there is no room for a new message. */
     private static final long CROWDED_NANOS_MAX = 1_000_000_000L;
 
-    final int chunkBytes;
+    final int datagramBytesMax;
     final Counters counters;
 
     private final long heldBytesMax;
@@ -62,7 +61,7 @@ public final class LinkPool {
      *     behind an incomplete message
      */
     public LinkPool(long incarnation, int datagramBytesMax, long heldBytesMax, Counters counters) {
-        this.chunkBytes = LinkFrames.chunkBytes(datagramBytesMax);
+        this.datagramBytesMax = datagramBytesMax;
         this.heldBytesMax = heldBytesMax;
         this.counters = counters;
         this.freeNumber = (Mixing.mix(incarnation) >>> 3) + 1;

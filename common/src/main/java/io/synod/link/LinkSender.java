@@ -3,6 +3,7 @@ package io.synod.link;
 import io.synod.protocol.codec.Acknowledgement;
 import io.synod.protocol.codec.EncodedMessage;
 import io.synod.protocol.codec.LinkFragment;
+import io.synod.protocol.codec.LinkFrames;
 import io.synod.protocol.message.Message;
 import io.synod.role.LinkState;
 import java.util.ArrayDeque;
@@ -71,6 +72,7 @@ final class LinkSender {
 
     private final LinkPool pool;
     private final RoundTrip roundTrip;
+    private final PathMtu path;
     private final CongestionControl control;
     private final SendQueue queue;
 
@@ -84,6 +86,9 @@ final class LinkSender {
     private final ArrayDeque<Sent> flight = new ArrayDeque<>(4);
 
     private final ArrayDeque<Sent> lost = new ArrayDeque<>(4);
+
+    /** The length of a full fragment of the messages that are queued from now on. */
+    private int chunkBytes;
 
     private long oldest;
     private long next;
@@ -107,10 +112,12 @@ final class LinkSender {
     private long lossyUntilNanos = Long.MIN_VALUE;
     private long deadlineNanos = Long.MAX_VALUE;
 
-    LinkSender(LinkPool pool, RoundTrip roundTrip, boolean forClient) {
+    LinkSender(LinkPool pool, RoundTrip roundTrip, PathMtu path, boolean forClient) {
         this.pool = pool;
         this.roundTrip = roundTrip;
-        this.control = new CongestionControl(roundTrip, pool.chunkBytes);
+        this.path = path;
+        this.chunkBytes = LinkFrames.chunkBytes(path.bytes());
+        this.control = new CongestionControl(roundTrip, chunkBytes);
         this.queue = new SendQueue(pool, forClient);
         this.oldest = queue.end();
         this.next = oldest;
@@ -126,14 +133,31 @@ final class LinkSender {
 
     /** See {@link LinkState#backlogBytes}. The rate that was measured before the peer fell silent does not count. */
     int backlogBytes() {
-        return silent ? pool.chunkBytes : control.backlogBytes();
+        return silent ? chunkBytes : control.backlogBytes();
     }
 
     void add(MessageKey key, Message message, long nowNanos) {
+        followPath(nowNanos);
         if (queue.isEmpty()) {
             progressNanos = nowNanos;
         }
-        queue.add(key, message, control.lagBytes(), nowNanos);
+        queue.add(key, message, chunkBytes, control.lagBytes(), nowNanos);
+    }
+
+    /** Adapts the length of fragments to the present size of datagrams. */
+    void followPath(long nowNanos) {
+        int before = chunkBytes;
+        chunkBytes = LinkFrames.chunkBytes(path.bytes());
+        control.useChunkBytes(chunkBytes);
+        if (chunkBytes < before) {
+            forgetSent();
+            queue.cutAgain(chunkBytes);
+            // The peer has just answered probes, and the losses so far were no sign of congestion.
+            control.restart();
+            silent = false;
+            progressNanos = nowNanos;
+            deadlineNanos = nowNanos;
+        }
     }
 
     void onAcknowledgement(Acknowledgement answer, long nowNanos) {
@@ -143,11 +167,11 @@ final class LinkSender {
         long bytesBefore = bytesInFlight;
         int fragments = 0;
         for (; oldest < answer.next(); oldest++) {
-            fragments += arrive(open.removeFirst());
+            fragments += arrive(open.removeFirst(), nowNanos);
         }
         queue.removeBelow(oldest);
         if (!answer.later().isEmpty()) {
-            fragments += arriveLater(answer.later());
+            fragments += arriveLater(answer.later(), nowNanos);
         }
         if (answer.sending() - arrivedSending > 0 && sendings - answer.sending() >= 0) {
             arrivedSending = answer.sending();
@@ -163,20 +187,23 @@ final class LinkSender {
         }
     }
 
-    private int arriveLater(BitSet later) {
+    private int arriveLater(BitSet later, long nowNanos) {
         int fragments = 0;
         int end = later.length();
         Iterator<Sent> each = open.iterator();
         for (int i = 0; i < end && each.hasNext(); i++) {
             Sent fragment = each.next();
-            fragments += later.get(i) ? arrive(fragment) : 0;
+            fragments += later.get(i) ? arrive(fragment, nowNanos) : 0;
         }
         return fragments;
     }
 
     /** Marks a fragment as arrived. Returns 1 if that was not known before, and otherwise 0. */
-    private int arrive(Sent fragment) {
+    private int arrive(Sent fragment, long nowNanos) {
         int news = fragment.arrived ? 0 : 1;
+        if (!fragment.arrived && fragment.bytes == LinkFrames.chunkBytes(path.bytes())) {
+            path.onFullFragmentArrived(nowNanos);
+        }
         fragment.arrived = true;
         land(fragment);
         return news;
@@ -201,6 +228,10 @@ final class LinkSender {
     /** Drops all queued messages. The next fragment tells the peer not to wait for them. */
     void clear() {
         queue.clear();
+        forgetSent();
+    }
+
+    private void forgetSent() {
         open.clear();
         flight.clear();
         lost.clear();
@@ -238,7 +269,7 @@ final class LinkSender {
      */
     private long detectLoss(long nowNanos) {
         for (Sent first = first(flight); first != null && arrivedSending - first.sending > 0; first = first(flight)) {
-            long lossNanos = first.sentNanos + roundTrip.recentNanos() * 9 / 8;
+            long lossNanos = first.sentNanos + roundTrip.lossDelayNanos();
             if (nowNanos < lossNanos) {
                 return Math.max(lossNanos, nowNanos + LOSS_TIMER_NANOS_MIN);
             }
@@ -287,7 +318,8 @@ final class LinkSender {
     private void send(Sent fragment, boolean repeat, Link.Output out, long nowNanos) {
         EncodedMessage message = fragment.of.message();
         int index = (int) (fragment.number - fragment.of.first());
-        fragment.bytes = Math.min(pool.chunkBytes, message.length() - index * pool.chunkBytes);
+        int fullBytes = fragment.of.chunkBytes();
+        fragment.bytes = Math.min(fullBytes, message.length() - index * fullBytes);
         fragment.sending = ++sendings;
         fragment.sentNanos = nowNanos;
         fragment.inFlight = true;
@@ -304,8 +336,11 @@ final class LinkSender {
         }
         control.onSent(fragment.bytes);
         pool.counters.fragmentSent(fragment.bytes, repeat);
+        if (repeat) {
+            path.onFragmentRepeated();
+        }
         out.fragment(new LinkFragment(fragment.number, oldest, fragment.sending, urgent, message.length(),
-                pool.chunkBytes, index), message);
+                fullBytes, index), message);
     }
 
     /**

@@ -41,7 +41,7 @@ final class RoundTrip {
      */
     private static final long PERIOD_NANOS = 30_000_000_000L;
 
-    /** The resolution of the event loop's timers. */
+    /** The resolution of the event loop's timers, which is kGranularity in RFC 9002. */
     private static final long GRANULARITY_NANOS = 1_000_000;
 
     /** Each new sample has the weight {@code 1 / SMOOTHING} in the smoothed queueing delay. */
@@ -150,6 +150,11 @@ final class RoundTrip {
     /** The smoothed or the latest round trip, whichever is longer. */
     long recentNanos() {
         return Math.max(smoothedNanos(), latestNanos);
+    }
+
+    /** How long after its sending an overtaken fragment counts as lost (RFC 9002, 6.1.2). */
+    long lossDelayNanos() {
+        return Math.max(recentNanos() * 9 / 8, GRANULARITY_NANOS);
     }
 
     /** An upper estimate of the round trip, assuming that the peer answers at once (RFC 9002, 6.2.1). */

@@ -6,6 +6,7 @@ import io.synod.protocol.codec.MessageType;
 import io.synod.protocol.message.Message;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -37,11 +38,12 @@ final class SendQueue {
     /**
      * A message in the queue.
      *
+     * @param chunkBytes the length of each of its fragments except the last
      * @param first the number of its first fragment
      * @param end the number of its last fragment plus one
      * @param queuedNanos when it was given to the link
      */
-    record Queued(MessageKey key, EncodedMessage message, long first, long end, long queuedNanos) {}
+    record Queued(MessageKey key, EncodedMessage message, int chunkBytes, long first, long end, long queuedNanos) {}
 
     private final LinkPool pool;
     private final boolean forClient;
@@ -67,19 +69,35 @@ final class SendQueue {
      *
      * @param acceptBytesMax an accept is dropped if accepts of this many bytes wait for their first transmission
      */
-    void add(MessageKey key, Message message, long acceptBytesMax, long nowNanos) {
+    void add(MessageKey key, Message message, int chunkBytes, long acceptBytesMax, long nowNanos) {
         if (isFull(key, acceptBytesMax, nowNanos)) {
             pool.counters.messagesGivenUp(1);
         } else if (keys.add(key)) {
-            EncodedMessage encoded = EncodedMessage.of(message);
-            int fragments = LinkFragment.count(encoded.length(), pool.chunkBytes);
-            Queued queued = new Queued(key, encoded, end, end + fragments, nowNanos);
-            all.add(queued);
-            unsent.add(queued);
-            end += fragments;
-            waitingAcceptBytes += acceptBytes(queued);
-            bytes += cost(queued);
-            pool.queued(forClient, fragments, cost(queued));
+            append(key, EncodedMessage.of(message), chunkBytes, nowNanos);
+        }
+    }
+
+    private void append(MessageKey key, EncodedMessage message, int chunkBytes, long queuedNanos) {
+        int fragments = LinkFragment.count(message.length(), chunkBytes);
+        Queued queued = new Queued(key, message, chunkBytes, end, end + fragments, queuedNanos);
+        all.add(queued);
+        unsent.add(queued);
+        end += fragments;
+        waitingAcceptBytes += acceptBytes(queued);
+        bytes += cost(queued);
+        pool.queued(forClient, fragments, cost(queued));
+    }
+
+    /**
+     * Cuts the messages into shorter fragments, which are numbered from {@link #end} on. A message of which every
+     * fragment was sent is given up instead. It may have arrived, and the peer would take it a second time.
+     */
+    void cutAgain(int chunkBytes) {
+        List<Queued> kept = List.copyOf(unsent);
+        dropAll(all.size() - kept.size());
+        for (Queued queued : kept) {
+            keys.add(queued.key);
+            append(queued.key, queued.message, chunkBytes, queued.queuedNanos);
         }
     }
 
@@ -128,7 +146,11 @@ final class SendQueue {
 
     /** Drops all messages, and counts them as given up. */
     void clear() {
-        pool.counters.messagesGivenUp(all.size());
+        dropAll(all.size());
+    }
+
+    private void dropAll(int givenUp) {
+        pool.counters.messagesGivenUp(givenUp);
         unsent.clear();
         waitingAcceptBytes = 0;
         removeBelow(end);

@@ -36,6 +36,12 @@ public interface DatagramSink {
      */
     default void push() {}
 
+    /**
+     * Tells the sink that probes have changed the size of the largest datagram for a peer, so that it can log the
+     * change. Called on the loop's thread.
+     */
+    default void onPathChanged(NodeId to, int bytesBefore, int bytes) {}
+
     /** Returns the size of this node's receive buffer in bytes, 1 or more. Called on the loop's thread. */
     default int receiveBufferBytes() {
         return 1 << 20;

@@ -133,6 +133,13 @@ final class InProcessTransport implements Transport {
         handOver();
     }
 
+    @Override
+    public void onPathChanged(NodeId to, int bytesBefore, int bytes) {
+        if (socket != null) {
+            socket.onPathChanged(to, bytesBefore, bytes);
+        }
+    }
+
     /** Puts the datagrams for nodes of the in-process network into the queues of those nodes. */
     private void handOver() {
         for (Datagram datagram : outgoing) {

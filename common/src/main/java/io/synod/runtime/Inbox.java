@@ -424,6 +424,7 @@ final class Inbox {
             deliverProbe(from, message, challenge.token(), nowNanos);
         } else if (message instanceof ChallengeResponse response) {
             from.highestLevel = Math.max(from.highestLevel, response.level());
+            links.onResponse(from, response, nowNanos);
             deliverProbe(from, message, response.token(), nowNanos);
         } else if (message instanceof MembershipUpdate update) {
             adopt(from, update, nowNanos);

@@ -480,6 +480,12 @@ public final class Node {
         return peer == null ? Long.MAX_VALUE : peer.silentNanos(nowNanos);
     }
 
+    /** Returns the size in bytes of the largest datagram for a configured node. May be called by any thread. */
+    public int datagramBytesTo(NodeId configured) {
+        Peer peer = configured.type() == NodeType.CLIENT ? null : guard.find(configured);
+        return peer == null ? settings.datagramBytesMax() : peer.datagramBytes(settings.datagramBytesMax());
+    }
+
     /**
      * Replaces the keys that encrypt and authenticate datagrams, as part of a key rotation. Called on the loop's
      * thread.

@@ -12,7 +12,6 @@ import io.synod.protocol.codec.EncodedMessage;
 import io.synod.protocol.codec.LargeMessage;
 import io.synod.protocol.codec.LinkFragment;
 import io.synod.protocol.codec.MessageSize;
-import io.synod.protocol.codec.SenderHeader;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.Challenge;
@@ -23,19 +22,17 @@ import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
 import io.synod.role.Effects.Outgoing;
 import java.net.SocketAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Packs messages into datagrams, as many as fit into each datagram, and cuts large messages into fragments. A
  * {@link Link} is a connection to one peer, and retransmits lost fragments. If links are in use, messages that contain
- * values go through the links, and are sent at the end of the round after all other messages. Buffers are reused, so
- * their number is bounded by how many datagrams may be under construction at one time. Not thread-safe.
+ * values go through the links, and are sent at the end of the round after all other messages. The size of the
+ * datagrams follows the {@linkplain Link#path path} to each peer. Not thread-safe.
  */
 final class Outbox {
 
@@ -53,23 +50,16 @@ final class Outbox {
     private final NodeSettings settings;
     private final PeerGuard peers;
     private final PeerLinks links;
-    private final Seals seals;
     private final DatagramSink network;
     private final NodeCounters counters;
-    private final SenderHeader header;
+    private final DatagramSender sender;
+    private final PathProbes probes;
     private final LargeMessage large = new LargeMessage();
-    private final ArrayDeque<DatagramWriter> pool = new ArrayDeque<>();
     private final ArrayDeque<Peer> open = new ArrayDeque<>();
 
     /** The peers for which votes may currently be held back in a {@link VoteBundle}. */
     private final Set<Peer> bundling = new LinkedHashSet<>();
     private Memberships memberships;
-
-    /**
-     * The sequence number of the last datagram. All destinations share one sequence, so that an incarnation never uses
-     * a number twice.
-     */
-    private long sequence;
 
     private long nowNanos;
     private boolean hasNews;
@@ -83,11 +73,10 @@ final class Outbox {
         this.settings = settings;
         this.peers = peers;
         this.links = links;
-        this.seals = seals;
         this.network = network;
         this.counters = counters;
-        this.header = new SenderHeader(
-                settings.clusterId(), settings.type(), settings.id(), settings.incarnation());
+        this.sender = new DatagramSender(settings, seals, network, counters);
+        this.probes = new PathProbes(settings, links, sender, network);
     }
 
     /** Sets the current time. Links need the time to record when a message was queued and when a datagram was sent. */
@@ -125,7 +114,7 @@ final class Outbox {
 
     /**
      * Returns the time at which the outbox next needs a round, or {@link Long#MAX_VALUE} if it needs none. It needs a
-     * round when a link is due to send, or when a bundle of votes is due.
+     * round when a link is due to send, or when a probe or a bundle of votes is due.
      */
     long nextDeadlineNanos() {
         return Math.min(deadlineNanos, linksDueNanos);
@@ -184,7 +173,7 @@ final class Outbox {
             return;
         }
         int size = MessageSize.of(message);
-        if (!DatagramWriter.fits(size, settings.datagramBytesMax())) {
+        if (!DatagramWriter.fits(size, links.of(peer).path().bytes())) {
             postLarge(peer, writer, message, size);
         } else if (!writer.append(message, size)) {
             send(peer, writer);
@@ -253,10 +242,10 @@ final class Outbox {
     }
 
     private void sendSingle(NodeId to, @Nullable SocketAddress address, Memberships claimed, Message message) {
-        DatagramWriter writer = take(claimed, LogId.UNKNOWN);
+        DatagramWriter writer = sender.take(claimed, LogId.UNKNOWN);
         writer.append(message, MessageSize.of(message));
-        send(to, DatagramCipher.receiverBytes(to), address, writer);
-        pool.addLast(writer);
+        sender.send(to, DatagramCipher.receiverBytes(to), address, writer);
+        sender.giveBack(writer);
     }
 
     /** Lets the link to a peer send as many fragments as it currently may, plus an acknowledgement if one is due. */
@@ -266,9 +255,9 @@ final class Outbox {
             releaseVotes(peer);
             writerFor(peer);
         }
-        long sequenceBefore = sequence;
+        long sequenceBefore = sender.sequence();
         link.transmit((fragment, message) -> postFragment(peer, fragment, message), nowNanos);
-        if (sequence - sequenceBefore >= PUSHED_DATAGRAMS_MIN) {
+        if (sender.sequence() - sequenceBefore >= PUSHED_DATAGRAMS_MIN) {
             open.remove(peer);
             close(peer);
             network.push();
@@ -289,7 +278,8 @@ final class Outbox {
             sendOpen();
         } while (releaseDueVotes());
         hasNews = false;
-        linksDueNanos = links.endRound(nowNanos);
+        // Probes come first, because their outcome may give a link work.
+        linksDueNanos = Math.min(probes.endRound(memberships, nowNanos), links.endRound(nowNanos));
     }
 
     /** Puts the bundles that are due into datagrams. Returns whether any bundle was due. */
@@ -335,19 +325,21 @@ final class Outbox {
             peer.open = null;
             peer.last = null;
         }
-        pool.clear();
+        sender.discard();
         dropVotes();
     }
 
     private DatagramWriter writerFor(Peer peer) {
-        return peer.open == null ? open(peer) : peer.open;
+        DatagramWriter writer = peer.open == null ? open(peer) : peer.open;
+        writer.limit(links.of(peer).path().bytes());
+        return writer;
     }
 
     private DatagramWriter open(Peer peer) {
         if (open.size() >= settings.bounds().openDatagramsMax()) {
             close(open.removeFirst());
         }
-        DatagramWriter writer = take(memberships, memberships.logId());
+        DatagramWriter writer = sender.take(memberships, memberships.logId());
         peer.open = writer;
         open.addLast(peer);
         if (peer.response != null && peer.responsesLeft > 0) {
@@ -367,7 +359,7 @@ final class Outbox {
             if (!writer.isEmpty()) {
                 send(peer, writer);
             }
-            pool.addLast(writer);
+            sender.giveBack(writer);
         }
     }
 
@@ -386,33 +378,7 @@ final class Outbox {
         if (links.areUsed()) {
             links.of(peer).stamp(writer, nowNanos);
         }
-        send(peer.node, peer.receiverBytes, peer.address, writer);
-    }
-
-    private void send(NodeId to, byte[] receiver, @Nullable SocketAddress address, DatagramWriter writer) {
-        sequence++;
-        counters.countSent();
-        Consumer<ByteBuffer> inProcess = network.routeInProcess(to, address);
-        if (inProcess != null) {
-            inProcess.accept(writer.finish(sequence));
-        } else {
-            DatagramCipher cipher = seals.cipherTo(to.type(), sequence);
-            network.send(to, address,
-                    cipher == null ? writer.finish(sequence) : writer.finishSealed(sequence, cipher, receiver));
-        }
-        writer.begin();
-    }
-
-    private DatagramWriter take(Memberships claimed, LogId log) {
-        DatagramWriter writer = pool.pollLast();
-        if (writer == null) {
-            int bytes = settings.datagramBytesMax();
-            // Encryption needs a heap buffer. A node that started without keys never gets keys later, so its buffers
-            // may be direct.
-            boolean direct = settings.directBuffers() && settings.keys() == null;
-            writer = new DatagramWriter(header, direct ? ByteBuffer.allocateDirect(bytes) : ByteBuffer.allocate(bytes));
-        }
-        writer.begin(claimed.newest(), log);
-        return writer;
+        probes.onSending(peer, writer, nowNanos);
+        sender.send(peer.node, peer.receiverBytes, peer.address, writer);
     }
 }

@@ -123,6 +123,9 @@ final class Peer {
 
     boolean linkIsActive;
 
+    /** The size that {@link PathProbes} last reported for the path; 0 for none. Other threads read this field too. */
+    private final AtomicInteger datagramBytes = new AtomicInteger();
+
     /** The highest protocol level that the peer is known to speak. */
     int highestLevel;
 
@@ -162,6 +165,16 @@ final class Peer {
     long silentNanos(long nowNanos) {
         long received = receivedNanos.get();
         return received == Long.MIN_VALUE ? Long.MAX_VALUE : nowNanos - received;
+    }
+
+    /** Returns the size of the largest datagram for the peer, given the node's bound. May be called by any thread. */
+    int datagramBytes(int bytesMax) {
+        int bytes = datagramBytes.get();
+        return bytes == 0 ? bytesMax : bytes;
+    }
+
+    void useDatagramBytes(int bytes) {
+        datagramBytes.set(bytes);
     }
 
     long incarnation() {

@@ -6,6 +6,8 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.message.Challenge;
+import io.synod.protocol.message.ChallengeResponse;
 import io.synod.role.LinkState;
 import io.synod.role.Links;
 import java.util.ArrayDeque;
@@ -71,6 +73,13 @@ final class PeerLinks implements Links {
             } else {
                 active.addLast(peer);
             }
+        }
+    }
+
+    /** Gives a peer's response to the test of the path to that peer, in case it answers one of the test's probes. */
+    void onResponse(Peer peer, ChallengeResponse response, long nowNanos) {
+        if (Challenge.isProbe(response.token())) {
+            of(peer).path().onResponse((int) response.token(), nowNanos);
         }
     }
 

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +31,9 @@ final class Offload {
 
     /**
      * The destinations for which sending several datagrams in one call has failed, for example because their route has
-     * a smaller MTU.
+     * a smaller MTU. Each has the shortest length of datagrams that failed, since shorter datagrams may fit the route.
      */
-    private final Set<SocketAddress> excepted = new HashSet<>();
+    private final Map<SocketAddress, Integer> excepted = new HashMap<>();
 
     private volatile String path = LINKING;
     private volatile boolean linked;
@@ -117,15 +117,18 @@ final class Offload {
     int send(DatagramBatch batch, int first) throws ClosedChannelException {
         OffloadSocket open = socket;
         int count = open != null && segments ? batch.runFrom(first, OffloadSocket.SEGMENTS_MAX) : 1;
-        if (open == null || count == 1 || excepted.contains(batch.address(first))) {
+        if (open == null || count == 1
+                || batch.length(first) >= excepted.getOrDefault(batch.address(first), Integer.MAX_VALUE)) {
             return 0;
         }
         OffloadSocket.Sent sent = open.send(batch, first, count);
         if (sent == OffloadSocket.Sent.NOT_ON_ROUTE || sent == OffloadSocket.Sent.UNSUPPORTED) {
-            excepted.add(batch.address(first));
+            boolean isNew = excepted.put(batch.address(first), batch.length(first)) == null;
             segments = sent == OffloadSocket.Sent.NOT_ON_ROUTE && excepted.size() < EXCEPTED_MAX;
-            choose((segments ? SEGMENTS + ", but NIO to " + excepted.size() + " of the peers" : "NIO and UDP_GRO")
-                    + " (UDP_SEGMENT to " + batch.address(first) + " failed with errno " + open.errno() + ")");
+            if (isNew || !segments) {
+                choose((segments ? SEGMENTS + ", but NIO to " + excepted.size() + " of the peers" : "NIO and UDP_GRO")
+                        + " (UDP_SEGMENT to " + batch.address(first) + " failed with errno " + open.errno() + ")");
+            }
         }
         return sent == OffloadSocket.Sent.ALL ? count : 0;
     }

@@ -73,6 +73,19 @@ public class UdpTransport implements Transport {
     }
 
     @Override
+    public void onPathChanged(NodeId to, int bytesBefore, int bytes) {
+        // The logger is looked up only now, because starting the JDK's logging would delay every command.
+        System.Logger log = System.getLogger(UdpTransport.class.getName());
+        if (bytes < bytesBefore) {
+            log.log(System.Logger.Level.WARNING, "The path to " + to + " drops datagrams of " + bytesBefore
+                    + " bytes, so this node now sends it at most " + bytes + " bytes. Check the MTUs along the path");
+        } else {
+            log.log(System.Logger.Level.INFO,
+                    "The path to " + to + " now carries datagrams of " + bytes + " bytes instead of " + bytesBefore);
+        }
+    }
+
+    @Override
     public void use(Memberships memberships) {
         if (memberships.previous() != null) {
             peers.use(memberships.previous());

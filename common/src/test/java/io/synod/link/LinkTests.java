@@ -271,6 +271,48 @@ class LinkTests {
     }
 
     @Test
+    void anOvertakenFragmentIsNotLostWithinTheGranularityOfTimers() {
+        stepNanos = MILLIS / 50;
+        there.delayNanos = () -> MILLIS / 10;
+        back.delayNanos = there.delayNanos;
+        for (int i = 0; i < 5; i++) {
+            offer(2 * CHUNK);
+            run(50);
+        }
+        long late = there.datagrams + 1;
+        there.delayNanos = () -> there.datagrams == late ? MILLIS / 2 : MILLIS / 10;
+        offer(4 * CHUNK);
+        run(50);
+
+        assertThat(receiver.received).hasSize(6);
+        assertThat(sender.repeatedBytes).isZero();
+    }
+
+    @Test
+    void aFallBackCutsWaitingMessagesAgainAndRepeatsNoneThatMayHaveArrived() {
+        back.loses = _ -> true;
+        Accept arrived = offer(10);
+        run(5);
+        there.loses = _ -> true;
+        Accept partlySent = offer(100_000);
+        Accept waiting = offer(5_000);
+        run(100);
+
+        PathMtu path = sender.link.path();
+        path.onSent(Wire.DATAGRAM_BYTES, false, nowNanos);
+        for (int i = 0; i < 6; i++) {
+            run(20);
+            sender.link.probe(probe -> path.onResponse(probe.shortToken(), nowNanos), nowNanos);
+        }
+        there.garbles = datagram -> assertThat(datagram.position()).isLessThan(PathMtu.BASE_BYTES);
+        there.loses = _ -> false;
+        back.loses = there.loses;
+        run(200);
+
+        assertThat(receiver.received).containsExactly(arrived, partlySent, waiting);
+    }
+
+    @Test
     void onePauseHardlyLengthensTheTimeoutButALongerPathDoes() {
         offer(10);
         run(100);

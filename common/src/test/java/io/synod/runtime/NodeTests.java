@@ -69,7 +69,8 @@ class NodeTests {
         }
         cluster.settle();
         assertThat(acceptor.role().received).hasSize(20);
-        assertThat(proposer.node.counters().datagramsSent() - datagrams).isEqualTo(1);
+        assertThat(proposer.node.counters().datagramsSent() - datagrams).as("one, and the two that test its size")
+                .isEqualTo(3);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.synod.protocol.codec;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
+import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
 import java.nio.ByteBuffer;
@@ -12,6 +13,9 @@ import java.util.zip.CRC32C;
 /** Builds datagrams, one after the other, in one buffer. Not thread-safe. */
 public final class DatagramWriter {
 
+    /** The code of a {@linkplain MessageType#isRetired retired} message, which may have any length. */
+    private static final int PADDING_CODE = 29;
+
     private final SenderHeader sender;
     private final ByteBuffer buffer;
     private final CRC32C crc = new CRC32C();
@@ -20,6 +24,8 @@ public final class DatagramWriter {
     private LogId log = LogId.UNKNOWN;
     /** Where the frames begin that are appended to the datagram. */
     private int contentsAt;
+    private int bytesMax;
+    private boolean hasLinkFragment;
 
     /**
      * Creates a writer whose datagrams are at most as large as its buffer.
@@ -30,6 +36,7 @@ public final class DatagramWriter {
     public DatagramWriter(SenderHeader sender, ByteBuffer buffer) {
         this.sender = sender;
         this.buffer = buffer.order(ByteOrder.BIG_ENDIAN);
+        this.bytesMax = buffer.capacity();
         begin();
     }
 
@@ -65,7 +72,45 @@ public final class DatagramWriter {
             buffer.put((byte) DatagramLayout.LOG_FRAME_CODE).putShort((short) Long.BYTES).putLong(log.value());
         }
         contentsAt = buffer.position();
-        buffer.limit(buffer.capacity() - DatagramLayout.CHECK_BYTES_MAX);
+        hasLinkFragment = false;
+        limit(bytesMax);
+    }
+
+    /**
+     * Bounds the size of this datagram and of all later ones. The frames that this datagram already has stay in it.
+     *
+     * @param datagramBytes from {@link io.synod.protocol.ProtocolLimits#DATAGRAM_BYTES_MIN} to the size of the buffer
+     */
+    public void limit(int datagramBytes) {
+        bytesMax = datagramBytes;
+        // Padding is up to ten bytes short at level 2. No datagram may be longer than the one that has tested its size.
+        int unusedBytes = level < Levels.LINKS ? DatagramLayout.LOG_FRAME_BYTES : 0;
+        buffer.limit(Math.max(buffer.position(), datagramBytes - DatagramLayout.CHECK_BYTES_MAX - unusedBytes));
+    }
+
+    /** The size in bytes that the datagram has so far, counted with the longer kind of check. */
+    public int length() {
+        return buffer.position() + DatagramLayout.CHECK_BYTES_MAX;
+    }
+
+    public boolean hasLinkFragment() {
+        return hasLinkFragment;
+    }
+
+    /** Makes the datagram at least as long as any other of this limit, with frames that every receiver ignores. */
+    public void pad() {
+        buffer.limit(bytesMax - DatagramLayout.CHECK_BYTES_MAX);
+        if (level >= Levels.LINKS) {
+            int bodyBytes = buffer.remaining() - DatagramLayout.FRAME_BYTES;
+            buffer.put((byte) PADDING_CODE).putShort((short) bodyBytes).put(new byte[bodyBytes]);
+            return;
+        }
+        // Version 0.2 still reads the retired message, but it ignores a response that it has not asked for.
+        ChallengeResponse unasked = new ChallengeResponse(-1);
+        int size = MessageSize.of(unasked);
+        while (buffer.remaining() >= DatagramLayout.FRAME_BYTES + size) {
+            append(unasked, size);
+        }
     }
 
     public boolean isEmpty() {
@@ -92,7 +137,9 @@ public final class DatagramWriter {
      * room for the fragment. An empty datagram always has room.
      */
     public boolean append(LinkFragment fragment, EncodedMessage message) {
-        return LinkFrames.write(fragment, message, buffer);
+        boolean written = LinkFrames.write(fragment, message, buffer);
+        hasLinkFragment |= written;
+        return written;
     }
 
     /** Adds the acknowledgement of a link's fragments. Returns false if there is no room for it. */
@@ -110,7 +157,7 @@ public final class DatagramWriter {
 
     /** Adds one fragment of a large message. The datagram must be empty. */
     public void appendFragment(LargeMessage large, int index) {
-        int chunkBytes = DatagramLayout.chunkOf(buffer.capacity());
+        int chunkBytes = DatagramLayout.chunkOf(bytesMax);
         int from = index * chunkBytes;
         int length = Math.min(chunkBytes, large.length() - from);
         buffer.put((byte) MessageType.FRAGMENT_CODE)
@@ -124,7 +171,7 @@ public final class DatagramWriter {
 
     /** Returns how many fragments are needed to carry a large message. */
     public int fragmentCount(LargeMessage large) {
-        return DatagramLayout.chunkCount(large.length(), DatagramLayout.chunkOf(buffer.capacity()));
+        return DatagramLayout.chunkCount(large.length(), DatagramLayout.chunkOf(bytesMax));
     }
 
     /** Returns the size of the largest message that fits into an empty datagram. */

@@ -529,6 +529,11 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         network.limit(to.index(), bytesPerSecond);
     }
 
+    /** Makes the path from one host to another drop datagrams of more than so many bytes. */
+    void narrow(Host from, Host to, int datagramBytesMax) {
+        network.narrow(from.index(), to.index(), datagramBytesMax);
+    }
+
     /** Tells the acceptor on a host to rejoin. */
     void tellToRejoin(Host host) {
         operator.tellToRejoin(host);

@@ -103,9 +103,10 @@ public final class NodeReport {
 
     /**
      * A configured node; {@code silentMillis} is null before anything came from it, {@code keyId} is 0 for plain text.
+     * {@code datagramBytes} is the size of the largest datagram that is sent to it.
      */
     public record PeerInfo(String node, String configured, @Nullable String address, @Nullable String problem,
-            @Nullable Long silentMillis, int keyId) {}
+            @Nullable Long silentMillis, int keyId, int datagramBytes) {}
 
     private final NodeDescription description;
     private final Node node;
@@ -215,6 +216,6 @@ public final class NodeReport {
         return new PeerInfo(peer.node().toString(), peer.configured().toString(),
                 peer.address() == null ? null : peer.address().toString(), peer.problem(),
                 silentNanos == Long.MAX_VALUE ? null : TimeUnit.NANOSECONDS.toMillis(silentNanos),
-                node.keyIdOf(peer.node()));
+                node.keyIdOf(peer.node()), node.datagramBytesTo(peer.node()));
     }
 }

@@ -16,6 +16,8 @@ import io.synod.simulation.random.SeededRandom;
  * @param corruption how likely some of its bytes change
  * @param bytesPerSecond how fast the line to each host is, also after the heal; 0 for no bound
  * @param queueBytes how much waits for that line; what does not fit is dropped
+ * @param narrow how likely the path from one host to another silently drops datagrams above some size. A path is drawn
+ *     anew every few seconds, and stays as it is after the heal
  */
 public record NetworkOptions(
         long latencyNanosMin,
@@ -27,7 +29,15 @@ public record NetworkOptions(
         double straggle,
         double corruption,
         long bytesPerSecond,
-        long queueBytes) {
+        long queueBytes,
+        double narrow) {
+
+    /** Makes a network whose paths carry datagrams of any size. */
+    public NetworkOptions(long latencyNanosMin, long latencyNanosMean, double loss, double duplication, double replay,
+            long replayNanosMax, double straggle, double corruption, long bytesPerSecond, long queueBytes) {
+        this(latencyNanosMin, latencyNanosMean, loss, duplication, replay, replayNanosMax, straggle, corruption,
+                bytesPerSecond, queueBytes, 0);
+    }
 
     /** Makes a network whose lines have no bound. */
     public NetworkOptions(long latencyNanosMin, long latencyNanosMean, double loss, double duplication, double replay,
@@ -49,6 +59,7 @@ public record NetworkOptions(
                 duels ? 0.15 : calm ? 0 : random.pick(0.0, 0.01, 0.05),
                 calm ? 0 : random.pick(0.0, 0.001, 0.01),
                 line.chance(0.3) ? line.logBetween(10_000_000, 125_000_000) : 0,
-                line.logBetween(128 << 10, 1 << 20));
+                line.logBetween(128 << 10, 1 << 20),
+                random.fork("paths").pick(0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.2, 1.0));
     }
 }

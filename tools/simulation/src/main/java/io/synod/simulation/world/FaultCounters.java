@@ -12,6 +12,7 @@ public final class FaultCounters {
     public long cut;
     public long forged;
     public long overflowed;
+    public long tooLong;
     public long partitions;
     public long clogs;
     public long pauses;
@@ -45,7 +46,8 @@ public final class FaultCounters {
 
     /** All of them together. */
     public long total() {
-        return lost + doubled + replayed + straggled + garbled + deferred + cut + forged + overflowed + nodeFaults();
+        return lost + doubled + replayed + straggled + garbled + deferred + cut + forged + overflowed + tooLong
+                + nodeFaults();
     }
 
     /** The faults of nodes, disks and links, without those of single datagrams. */
@@ -65,6 +67,7 @@ public final class FaultCounters {
         cut += other.cut;
         forged += other.forged;
         overflowed += other.overflowed;
+        tooLong += other.tooLong;
         partitions += other.partitions;
         clogs += other.clogs;
         pauses += other.pauses;
@@ -96,8 +99,8 @@ public final class FaultCounters {
     public String toString() {
         return "datagrams: " + lost + " lost, " + cut + " cut, " + doubled + " doubled, " + replayed + " replayed, "
                 + straggled + " overtaken, " + deferred + " held, " + garbled + " garbled, " + forged + " forged, "
-                + overflowed + " overflowed; nodes: " + crashes + " crashes (" + forgotten + " that forgot, " + rejoined
-                + " that rejoined), " + pauses
+                + overflowed + " overflowed, " + tooLong + " too long; nodes: " + crashes + " crashes (" + forgotten
+                + " that forgot, " + rejoined + " that rejoined), " + pauses
                 + " pauses, " + hangs + " hangs (" + hangsOutlasted + " with progress demanded), "
                 + partitions + " partitions, " + clogs + " clogged links, " + moves + " moves, "
                 + slowDisks + " slow disks, " + failedCommits + " failed commits, " + damagedLearners

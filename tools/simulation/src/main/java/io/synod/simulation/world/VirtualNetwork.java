@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 
 /**
  * A network that loses, doubles, delays, reorders, garbles and replays datagrams, and whose links can be cut or clogged
- * one way. The line to each host may have a rate and a queue. Not thread-safe.
+ * one way. The line to each host may have a rate and a queue, and a path may drop datagrams above a size. Not
+ * thread-safe.
  */
 public final class VirtualNetwork {
 
@@ -32,6 +33,12 @@ public final class VirtualNetwork {
 
     /** By host: the rate of the line to it; 0 for no bound. */
     private final long[] bytesPerSecond;
+
+    /** By link: the longest datagram that passes, and until when that holds. */
+    private final int[] pathBytes;
+
+    private final long[] pathUntilNanos;
+    private final SeededRandom paths;
 
     private boolean healed;
 
@@ -59,6 +66,10 @@ public final class VirtualNetwork {
         this.freeNanos = new long[hosts];
         this.bytesPerSecond = new long[hosts];
         java.util.Arrays.fill(bytesPerSecond, options.bytesPerSecond());
+        this.pathBytes = new int[hosts * hosts];
+        this.pathUntilNanos = new long[hosts * hosts];
+        this.paths = random.fork("paths");
+        java.util.Arrays.fill(pathBytes, Integer.MAX_VALUE);
     }
 
     /** Takes a datagram from a host. */
@@ -67,6 +78,10 @@ public final class VirtualNetwork {
         int link = from * hosts + packet.to();
         if (cutUntilNanos[link] > events.nowNanos()) {
             counts.cut++;
+            return;
+        }
+        if (packet.bytes().length > pathBytes(link)) {
+            counts.tooLong++;
             return;
         }
         if (!healed && random.chance(options.loss())) {
@@ -117,7 +132,24 @@ public final class VirtualNetwork {
         bytesPerSecond[to] = lineBytesPerSecond;
     }
 
-    /** Ends all cuts and clogs; from now on nothing is lost or garbled. */
+    /** Makes the path from one host to another drop datagrams of more than so many bytes from now on. */
+    public void narrow(int from, int to, int datagramBytesMax) {
+        pathBytes[from * hosts + to] = datagramBytesMax;
+        pathUntilNanos[from * hosts + to] = Long.MAX_VALUE;
+    }
+
+    private int pathBytes(int link) {
+        if (!healed && events.nowNanos() >= pathUntilNanos[link]) {
+            pathUntilNanos[link] = events.nowNanos() + paths.logBetween(2 * SECOND, 60 * SECOND);
+            // These sizes pass the least MTU of IPv4, that of IPv6, a tunnel, Ethernet, and any path between.
+            pathBytes[link] = paths.chance(options.narrow())
+                    ? paths.pick(548, 1_232, 1_372, 1_472, paths.between(548, 9_000))
+                    : Integer.MAX_VALUE;
+        }
+        return pathBytes[link];
+    }
+
+    /** Ends all cuts and clogs; from now on nothing is lost or garbled, unless it is too long for its path. */
     public void heal() {
         healed = true;
         java.util.Arrays.fill(cutUntilNanos, 0);
