@@ -23,12 +23,22 @@ public final class KeyFile {
      * @throws ConfigurationException with a message that says what is wrong and never contains a secret
      */
     public static KeyRing read(String named, Path file) {
+        return parse(named, file, readText(named, file));
+    }
+
+    static String readText(String named, Path file) {
         try {
-            return KeyRing.parse(TextFile.read(file, BYTES_MAX, TextFile.Remarks.ANYWHERE));
+            return TextFile.read(file, BYTES_MAX, TextFile.Remarks.ANYWHERE);
         } catch (NoSuchFileException e) {
             throw new ConfigurationException(named, file, "there is no such file; ./synod keygen makes one");
         } catch (IOException e) {
             throw new ConfigurationException(named, file, "it cannot be read: " + e.getMessage());
+        }
+    }
+
+    static KeyRing parse(String named, Path file, String text) {
+        try {
+            return KeyRing.parse(text);
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(named, file, "it is no file of keys: " + e.getMessage());
         }

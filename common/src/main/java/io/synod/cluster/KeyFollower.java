@@ -4,6 +4,7 @@ import io.synod.protocol.seal.KeyRing;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.Node;
 import io.synod.runtime.PeriodicTask;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ public final class KeyFollower implements AutoCloseable {
     private final PeriodicTask looks = new PeriodicTask("paxos-keys");
     private volatile @Nullable KeyRing ring;
     private volatile @Nullable String problem;
+    /** The text of the file that gave the keys in use. Only the checking thread uses it. */
+    private @Nullable String textInUse;
 
     /**
      * Creates the object, which does not check the key file until {@link #start} is called.
@@ -50,8 +53,9 @@ public final class KeyFollower implements AutoCloseable {
     /** Starts the checks, if the keys come from a file. */
     public void start() {
         KeySource followed = source;
-        if (followed != null && followed.file() != null) {
-            looks.start(() -> look(followed), BETWEEN_LOOKS, BETWEEN_LOOKS);
+        Path file = followed == null ? null : followed.file();
+        if (followed != null && file != null) {
+            looks.start(() -> look(followed, file), BETWEEN_LOOKS, BETWEEN_LOOKS);
         }
     }
 
@@ -74,12 +78,12 @@ public final class KeyFollower implements AutoCloseable {
         return problem;
     }
 
-    private void look(KeySource followed) {
+    void look(KeySource followed, Path file) {
         try {
-            KeyRing found = followed.readAgain();
-            if (!found.equals(ring) && loop.execute((now, effects) -> node.useKeys(found))) {
-                ring = found;
-                listener.changed(found);
+            String text = KeySource.readText(file);
+            // Parsing derives secrets, which is too much work for each second of an idle node.
+            if (!text.equals(textInUse)) {
+                use(KeySource.parse(file, text, followed.type()), text);
             }
             problem = null;
         } catch (ConfigurationException e) {
@@ -88,6 +92,16 @@ public final class KeyFollower implements AutoCloseable {
                 problem = why;
                 listener.refused(why, ring == null ? followed.ring() : ring);
             }
+        }
+    }
+
+    private void use(KeyRing found, String text) {
+        if (found.equals(ring)) {
+            textInUse = text;
+        } else if (loop.execute((now, effects) -> node.useKeys(found))) {
+            textInUse = text;
+            ring = found;
+            listener.changed(found);
         }
     }
 

@@ -42,7 +42,7 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
         } catch (InvalidPathException e) {
             throw KEY_FILE.refuse(keyFile, "must be the path of a file");
         }
-        return new KeySource(file, type, read(file, type));
+        return new KeySource(file, type, parse(file, readText(file), type));
     }
 
     private static KeyRing fromProperty(String text, NodeType type) {
@@ -55,8 +55,14 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
         return fit(ring, type, KEYS, "(a secret)");
     }
 
-    private static KeyRing read(Path file, NodeType type) {
-        return fit(KeyFile.read(KEY_FILE.name(), file), type, KEY_FILE, file);
+    /** Reads a key file without parsing it. Throws {@link ConfigurationException} if the file is unreadable. */
+    static String readText(Path file) {
+        return KeyFile.readText(KEY_FILE.name(), file);
+    }
+
+    /** Parses the text of a key file. Throws {@link ConfigurationException} if the node cannot use the text. */
+    static KeyRing parse(Path file, String text, NodeType type) {
+        return fit(KeyFile.parse(KEY_FILE.name(), file, text), type, KEY_FILE, file);
     }
 
     private static KeyRing fit(KeyRing ring, NodeType type, Property<String> property, Object value) {
@@ -65,14 +71,5 @@ public record KeySource(@Nullable Path file, NodeType type, KeyRing ring) {
                     "client keys are for clients only; a node of the cluster has cluster keys");
         }
         return ring;
-    }
-
-    /**
-     * Reads the file again.
-     *
-     * @throws ConfigurationException if the file cannot be used now
-     */
-    KeyRing readAgain() {
-        return file == null ? ring : read(file, type);
     }
 }
