@@ -122,7 +122,7 @@ final class Samples {
             case KEY_LOCATED ->
                     new KeyLocated(first(), sessionId(), number(), random.nextInt(3), random.nextInt(5), digest());
             case MEMBERSHIP -> new MembershipUpdate(memberships());
-            case HAND_OVER -> new HandOver(HandOver.Step.values()[random.nextInt(HandOver.Step.values().length)],
+            case HAND_OVER -> new HandOver(oneOf(HandOver.Step.values()),
                     new LogId(random.nextLong() | 1), ballot(), instance(), random.nextLong());
             case LEAVING -> new Leaving();
             case LOG_ENDED -> new LogEnded(new LogId(random.nextLong() | 1));

@@ -68,7 +68,7 @@ final class IdleBenchmark extends ClusterBenchmark {
         Thread.sleep(timing.warmup().toDuration());
         Map<String, Reading> before = read(cluster);
         Thread.sleep(timing.duration().toDuration());
-        System.out.println("| service | thread | % of a core | wake-ups/s |");
+        System.out.println("| service | thread | percent of a core | wake-ups/s |");
         System.out.println("|---|---|---|---|");
         read(cluster).forEach((service, after) -> print(service, before.getOrDefault(service, after), after));
     }

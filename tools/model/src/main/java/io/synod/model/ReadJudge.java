@@ -11,7 +11,7 @@ final class ReadJudge {
         Place from = read.ranges().getFirst().from();
         if (logs.isForeign(read.namedLog, from, content.log)) {
             violations.add(Promise.ONE_LOG, "%s names %s of the log %s, and is answered by the log %s, which has not "
-                    + "inherited that place", read, from, read.namedLog, read.log);
+                    + "inherited that place", read, from, String.valueOf(read.namedLog), read.log);
         }
         Content.Selected selected = content.select(read.selection);
         for (Read.Range range : read.ranges()) {

@@ -85,7 +85,8 @@ final class WriteJudge {
             if (content.log.owner(entry.place()).equals(content.log)
                     && logs.isForeign(condition.log(), condition.unchangedSince(), content.log)) {
                 violations.add(Promise.CONDITION, "%s names %s of the log %s, and is taken by the log %s, which has "
-                        + "not inherited that place", entry, condition.unchangedSince(), condition.log(),
+                        + "not inherited that place", entry, condition.unchangedSince(),
+                        String.valueOf(condition.log()),
                         content.log.id);
             }
             content.select(Selection.of(condition.stream())).between(condition.unchangedSince(), entry.place()).stream()

@@ -262,27 +262,28 @@ final class RocksLogTable implements LogTable {
 
     private void put(LearnerSnapshot snapshot, Mark mark) throws RocksDBException {
         int length = LogRecords.length(snapshot);
-        ByteBuffer record = roomForSnapshot(length);
-        LogRecords.write(snapshot, record);
-        if (record.isDirect()) {
-            batch.put(snapshots, keyOf(snapshot.instance()), record.flip());
+        if (makeRoomForSnapshot(length)) {
+            LogRecords.write(snapshot, snapshotRecord.clear().limit(length));
+            batch.put(snapshots, keyOf(snapshot.instance()), snapshotRecord.flip());
         } else {
+            ByteBuffer record = ByteBuffer.allocate(length);
+            LogRecords.write(snapshot, record);
             batch.put(snapshots, LogRecords.number(snapshot.instance()), record.array());
         }
         batch.put(state, LogRecords.markKey(snapshot.instance()), LogRecords.mark(mark));
     }
 
     /** Prefers direct memory, since an array of this size would make the collector pause all threads for long. */
-    private ByteBuffer roomForSnapshot(int length) {
+    private boolean makeRoomForSnapshot(int length) {
         if (snapshotRecord.capacity() < length) {
             try {
                 snapshotRecord = ByteBuffer.allocateDirect(Math.addExact(length, length / 4));
             } catch (OutOfMemoryError e) {
                 logger.warn("A snapshot goes through the heap; raise -XX:MaxDirectMemorySize: {}", e.toString());
-                return ByteBuffer.allocate(length);
+                return false;
             }
         }
-        return snapshotRecord.clear().limit(length);
+        return true;
     }
 
     private void name(LogId named) throws RocksDBException {
