@@ -1,11 +1,13 @@
 package io.synod.internal.read;
 
 import io.synod.internal.Failure;
+import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,11 @@ public final class Failover<L> {
 
     private long waitingNanos;
 
+    /** The reader looks for a learner of this log, and has passed over those in the next field. Unknown for any log. */
+    private LogId preferred = LogId.UNKNOWN;
+
+    private final Set<L> passedOver = new LinkedHashSet<>();
+
     /** @param first the index of the learner to begin with */
     public Failover(int first) {
         learner = first;
@@ -60,6 +67,38 @@ public final class Failover<L> {
     /** Returns the learner to ask, of the present ones. */
     public L choose(List<L> all) {
         return all.get(Math.floorMod(learner, all.size()));
+    }
+
+    /**
+     * Has the reader begin with a learner of the cluster's present log. A learner that a recovery has left out may
+     * still deliver instances that the present log lacks, and no other learner continues from those instances.
+     *
+     * @param present the log that the client's node is in; may be unknown
+     * @param ofPosition the log of the position at which the reader begins; may be unknown
+     */
+    public void prefer(LogId present, LogId ofPosition) {
+        // A learner that accepts a position of the client's log has that log, or a newer log that continues it.
+        preferred = present.equals(ofPosition) ? LogId.UNKNOWN : present;
+    }
+
+    /**
+     * Takes the log that a learner names, before the reader takes the values that came with it. Each learner is passed
+     * over at most once, because the client may be wrong, or no learner of the client's log may answer.
+     *
+     * @param all gives the present learners. It takes a lock, so it is not asked for every frame
+     * @return whether the reader must drop those values, close the connection, and go on to the next learner
+     */
+    public boolean passesOver(LogId named, Supplier<List<L>> all) {
+        if (!preferred.isKnown() || !named.isKnown()) {
+            return false;
+        }
+        if (named.equals(preferred) || !passedOver.add(choose(all.get()))) {
+            preferred = LogId.UNKNOWN;
+            return false;
+        }
+        learner++;
+        isWaiting = false;
+        return true;
     }
 
     /** Returns whether a learner lacks what follows, and no other learner has given it yet. */

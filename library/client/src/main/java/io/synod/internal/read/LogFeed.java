@@ -144,6 +144,11 @@ public final class LogFeed implements AutoCloseable {
         return new LogFeed(learners, null, log, from);
     }
 
+    /** {@linkplain Failover#prefer Prefers} a learner of the client's log. Call it before the first read. */
+    public void prefer(LogId clientLog) {
+        failover.prefer(clientLog, log);
+    }
+
     /** Returns where the feed reads on; null until a learner has sent something. */
     public @Nullable Place next() {
         return instance == 0 ? null : new Place(instance, index);
@@ -189,6 +194,10 @@ public final class LogFeed implements AutoCloseable {
         Object next = open.take(nanos);
         if (next instanceof ByteBuffer frame) {
             if (hasValues(frame.get(frame.position()))) {
+                if (failover.passesOver(new LogId(frame.getLong(frame.position() + 1)), learners::all)) {
+                    disconnect();
+                    return false;
+                }
                 failover.onValues();
             }
             failover.onFrame();

@@ -129,12 +129,14 @@ final class CopyLoop implements LogFeed.Consumer {
     }
 
     private LoadStep open(LoadStep.Open step) throws InterruptedException {
-        feed = LogFeed.at(learners, local, step.log(), step.instance(), 0);
+        LogFeed opened = LogFeed.at(learners, local, step.log(), step.instance(), 0);
+        feed = opened;
         try {
             runner.present().get(step.presentNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException ignored) {
             // All that is read until the present is known counts as replayed.
         }
+        opened.prefer(runner.clientLog());
         return runner.ask(CopyMachine::onOpened);
     }
 

@@ -107,6 +107,11 @@ final class CopyRunner {
         return loop.isThisThread() || stateLock.isWriteLockedByCurrentThread();
     }
 
+    /** Returns the log that the client's node is in; may be unknown. */
+    LogId clientLog() {
+        return clientLog.get();
+    }
+
     /** Asks {@link CopyMachine#isBehind}. */
     boolean isBehind(@Nullable ReadPoint newest) {
         LogId ofClient = clientLog.get();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.internal.Failure;
+import io.synod.protocol.LogId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -16,8 +17,38 @@ class FailoverTests {
     private static final Disconnection BROKEN = new Disconnection(Disconnection.BROKEN, "down");
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+    private static final LogId FORMER = new LogId(1);
+    private static final LogId PRESENT = new LogId(2);
 
     private final Failover<String> failover = new Failover<>(1);
+
+    private boolean passesOver(LogId named) {
+        return failover.passesOver(named, () -> ALL);
+    }
+
+    @Test
+    void aReaderBeginsWithALearnerOfTheClientsLogAndThenFollowsRecoveries() {
+        failover.prefer(PRESENT, FORMER);
+        assertThat(passesOver(LogId.UNKNOWN)).isFalse();
+        assertThat(passesOver(FORMER)).isTrue();
+        assertThat(failover.choose(ALL)).isEqualTo("a");
+        assertThat(passesOver(PRESENT)).isFalse();
+        assertThat(passesOver(new LogId(3))).isFalse();
+    }
+
+    @Test
+    void aReaderTakesAnotherLogOnceItHasTriedEveryLearner() {
+        failover.prefer(PRESENT, LogId.UNKNOWN);
+        assertThat(passesOver(FORMER)).isTrue();
+        failover.onEnded(BROKEN, ALL, "1:0", 0);
+        assertThat(passesOver(FORMER)).isFalse();
+    }
+
+    @Test
+    void aReaderTakesALogThatContinuesTheClientsLog() {
+        failover.prefer(FORMER, FORMER);
+        assertThat(passesOver(PRESENT)).isFalse();
+    }
 
     @Test
     void aReaderGivesUpWhenEveryLearnerLacksWhatFollows() {

@@ -53,7 +53,11 @@ class CopyRunnerTests {
 
         /** Sends a value as the only one of its instance, or only the mark that the instance is the next. */
         void send(long instance, byte @Nullable [] value) {
-            ByteBuffer frame = ByteBuffer.allocate(1_000).put((byte) 1).putLong(LOG.value()).putLong(instance)
+            send(LOG, instance, value);
+        }
+
+        void send(LogId log, long instance, byte @Nullable [] value) {
+            ByteBuffer frame = ByteBuffer.allocate(1_000).put((byte) 1).putLong(log.value()).putLong(instance)
                     .putInt(0).putLong(1).putInt(0).putLong(instance).putInt(value == null ? 0 : 1);
             frames.add((value == null ? frame : frame.putInt(value.length).put(value)).flip());
         }
@@ -160,6 +164,19 @@ class CopyRunnerTests {
 
         assertThat(feeds.poll(10, TimeUnit.SECONDS)).isNotNull();
         assertThat(stale.isClosed).isTrue();
+    }
+
+    @Test
+    void aNewCopyAppliesNothingFromALearnerThatARecoveryHasLeftOut() throws InterruptedException {
+        runner.start();
+        Feed leftOut = feeds.take();
+        leftOut.send(new LogId(6), 3, null);
+        Feed member = feeds.poll(10, TimeUnit.SECONDS);
+        assertThat(member).isNotNull();
+        member.send(2, null);
+
+        assertThat(runner.calls().progress().reached(LOG, 1)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(1L);
+        assertThat(leftOut.isClosed).isTrue();
     }
 
     @Test

@@ -113,7 +113,10 @@ final class CopyReader {
         next = new Place(step.instance(), 0);
         CompletableFuture<Boolean> waited = present.copy();
         process.after(step.presentNanos(), () -> waited.complete(false));
-        process.when(waited, _ -> decide(machine::onOpened), this::failed);
+        process.when(waited, _ -> {
+            failover.prefer(process.host().presentLog(), log);
+            decide(machine::onOpened);
+        }, this::failed);
     }
 
     private void read() {
@@ -151,6 +154,11 @@ final class CopyReader {
     }
 
     private LoadStep give(ServedLog.Page page, List<Integer> learners) {
+        int learner = failover.choose(learners);
+        if (failover.passesOver(page.log(), () -> learners)) {
+            process.note("passes over learner " + learner + ", which delivers log " + page.log());
+            return machine.onRead(failover.isLacking());
+        }
         failover.onValues();
         failover.onFrame();
         log = page.log().isKnown() ? page.log() : log;
@@ -163,7 +171,6 @@ final class CopyReader {
         if (next.index() == 0) {
             machine.onComplete(log, next.instance());
         }
-        int learner = failover.choose(learners);
         boolean isBehind = machine.isBehind(process.host().presentLog(), process.newestPoint());
         if (failover.onRead(isBehind, learners, next.toString(), process.nowNanos())) {
             process.note("leaves learner " + learner + ", which brings nothing from " + next + " on");

@@ -141,7 +141,7 @@ abstract class Program implements Application {
     final void stopped(Failure why) {
         shared.checks().that(why.getCause() instanceof Failure.LogGone || mayStop(why), "objects", "%s: %s", process,
                 why.getMessage());
-        lastStop = "; " + why.getMessage();
+        lastStop = "; earlier, " + process + " ended: " + why.getMessage();
         restart();
     }
 
