@@ -18,6 +18,7 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
@@ -56,7 +57,6 @@ class RoleFuzzTests {
 
     private static final int SEEDS = 400;
     private static final int STEPS = 400;
-    private static final int FRAME_BYTES_MAX = 64;
     private static final long MILLIS = 1_000_000L;
     private static final ClusterLayout LAYOUT = new ClusterLayout(3, 3, 2, false);
     private static final Quorums QUORUMS = Quorums.majority(3);
@@ -288,7 +288,7 @@ class RoleFuzzTests {
 
         private Message throughTheCodec(Message message) {
             int size = MessageSize.of(message);
-            ByteBuffer buffer = ByteBuffer.allocate(size + FRAME_BYTES_MAX);
+            ByteBuffer buffer = ByteBuffer.allocate(size + ProtocolLimits.DATAGRAM_BYTES_MIN);
             DatagramWriter writer = new DatagramWriter(new SenderHeader(1, NodeType.CLIENT, 0, 1), buffer);
             DatagramReader reader = new DatagramReader(1, LAYOUT);
             assertThat(writer.append(message, size)).isTrue();
