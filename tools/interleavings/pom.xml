@@ -55,6 +55,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Lincheck reads the fields of shared objects, and those of the JDK's comparators only by reflection. -->
+          <argLine>${synod.test.jvm-args} ${synod.test.jit-args} --add-opens=java.base/java.util=ALL-UNNAMED</argLine>
           <excludedGroups>${synod.interleavings.left-out}</excludedGroups>
           <systemPropertyVariables>
             <synod.interleavings>${synod.interleavings}</synod.interleavings>
