@@ -10,6 +10,7 @@ import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.simulation.learner.Answer;
 import io.synod.simulation.learner.LearnerService;
+import io.synod.simulation.learner.Refusal;
 import io.synod.simulation.learner.ServedLog;
 import io.synod.simulation.world.ClusterListener;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ public final class Reads implements ClusterListener {
             read.naming(from.log().toString());
         }
         learners.call(host.host(), learner, _ -> isLinearizable,
-                service -> page(service.log(), selection, from, isLinearizable), answer -> {
+                service -> page(service.log(), selection, from, isLinearizable ? service.log().last() : -1), answer -> {
                     if (answer instanceof Answer.Ok<Page>(Page page)) {
                         record(read, page, isLinearizable);
                     }
@@ -73,10 +74,31 @@ public final class Reads implements ClusterListener {
     /** Reads all that each running learner has, so that the history can tell what the cluster has lost. */
     public void readAll() {
         for (LearnerService service : learners.running()) {
-            if (service.log().first() <= service.log().last()) {
-                record(history.read("the last reader of " + service.host(), Selection.ALL),
-                        page(service.log(), Selection.ALL, null, true), false);
+            ServedLog log = service.log();
+            // A learner refuses its damaged instances, so the reader takes each stretch between them by itself.
+            long first = log.first();
+            for (long end = first; end <= log.last() + 1; end++) {
+                if (end > log.last() || isDamaged(log, end)) {
+                    if (first < end) {
+                        record(history.read("the last reader of " + service.host(), Selection.ALL),
+                                page(log, Selection.ALL, new Position(LogId.UNKNOWN, new Place(first, 0)), end - 1),
+                                false);
+                    }
+                    first = end + 1;
+                }
             }
+        }
+    }
+
+    private static boolean isDamaged(ServedLog log, long instance) {
+        try {
+            var _ = log.get(instance);
+            return false;
+        } catch (Refusal refusal) {
+            if (refusal.reason() != Refusal.Reason.DAMAGED) {
+                throw refusal;
+            }
+            return true;
         }
     }
 
@@ -86,7 +108,8 @@ public final class Reads implements ClusterListener {
                 .anyMatch(service -> service.log().stopped() == null && !service.learner().progress().needsPeer());
     }
 
-    private static Page page(ServedLog log, Selection selection, @Nullable Position from, boolean toTheEnd) {
+    /** Reads one page, and further pages until the reader has passed an instance. */
+    private static Page page(ServedLog log, Selection selection, @Nullable Position from, long through) {
         StreamFilter filter = selection.equals(Selection.ALL) ? null : StreamFilter.of(selection.streams());
         Place first = from == null ? new Place(log.first(), 0) : from.place();
         Place next = first;
@@ -101,7 +124,7 @@ public final class Reads implements ClusterListener {
                 }
             }
             next = page.next();
-        } while (toTheEnd && next.instance() <= log.last());
+        } while (next.instance() <= through);
         return new Page(log.logId(), first, next, entries, next.instance() > log.last());
     }
 
