@@ -76,8 +76,11 @@ public final class RocksEngine implements AutoCloseable {
     private static final Logger logger = Logger.of(RocksEngine.class);
 
     private static final int LOGS_RECYCLED = 2;
-    /** A sorted file is written out in steps of this size, so that its final sync does not hold up commits. */
-    private static final long BYTES_PER_SYNC = 1 << 20;
+    /**
+     * A sorted file goes to the disk in steps of this size, one step at a time. A commit's sync waits for whatever the
+     * disk was given before, so larger steps delay decisions.
+     */
+    private static final long STEP_BYTES = 128 << 10;
     /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
     private static final long INFO_LOG_BYTES_MAX = 16 << 20;
@@ -111,7 +114,8 @@ public final class RocksEngine implements AutoCloseable {
                 .setErrorIfExists(create)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setRecycleLogFileNum(identity.role() == RoleType.ACCEPTOR ? LOGS_RECYCLED : 0)
-                .setAtomicFlush(true).setBytesPerSync(BYTES_PER_SYNC).setMaxManifestFileSize(MANIFEST_BYTES_MAX)
+                .setAtomicFlush(true).setMaxManifestFileSize(MANIFEST_BYTES_MAX)
+                .setWritableFileMaxBufferSize(STEP_BYTES).setBytesPerSync(STEP_BYTES).setStrictBytesPerSync(true)
                 // A commit that failed is never tried again (rule S2).
                 .setMaxBgErrorResumeCount(0)
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
@@ -125,7 +129,7 @@ public final class RocksEngine implements AutoCloseable {
                 .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(sizes.blockBytes()))
                 .setWriteBufferSize(sizes.memtableBytes())
                 .setMaxWriteBufferNumber(sizes.memtablesMax());
-        sortedFiles = new SortedFiles(directory, options, familyOptions, BYTES_PER_SYNC);
+        sortedFiles = new SortedFiles(directory, options, familyOptions, STEP_BYTES);
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
         names.forEach(family -> descriptors.add(new ColumnFamilyDescriptor(family, familyOptions)));
@@ -301,14 +305,16 @@ public final class RocksEngine implements AutoCloseable {
      * Makes many records durable outside a commit, all or none, and writes them only once ({@link SortedFiles}). A
      * commit that refers to the records must come afterwards.
      *
+     * @param isUrgent whether the file is written as fast as possible, even if that delays other syncs on the disk
      * @throws IllegalStateException if the engine reuses its log files
      */
-    public void addSorted(ColumnFamilyHandle family, SortedFiles.Records records) throws RocksDBException, IOException {
+    public void addSorted(ColumnFamilyHandle family, SortedFiles.Records records, boolean isUrgent)
+            throws RocksDBException, IOException {
         if (options.recycleLogFileNum() > 0) {
             throw new IllegalStateException("an engine that reuses its log files must not add sorted files");
         }
         long begunNanos = System.nanoTime();
-        sortedFiles.add(db, family, records);
+        sortedFiles.add(db, family, records, isUrgent);
         Activities.record("sorted file", System.nanoTime() - begunNanos);
     }
 

@@ -2,8 +2,10 @@ package io.synod.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -24,41 +26,66 @@ public final class SortedFiles implements AutoCloseable {
     /** Takes a record; both buffers are direct, and read from their positions to their limits. */
     @FunctionalInterface
     public interface Writer {
-        void put(ByteBuffer key, ByteBuffer value) throws RocksDBException;
+        void put(ByteBuffer key, ByteBuffer value) throws RocksDBException, IOException;
     }
 
     /** Writes records in the order of their keys. */
     @FunctionalInterface
     public interface Records {
-        void writeTo(Writer writer) throws RocksDBException;
+        void writeTo(Writer writer) throws RocksDBException, IOException;
     }
 
     /** The name under which a file is written, beside the engine's directory. */
     private static final String FILE = "sorted.forming";
 
     private final Path file;
+    private final long stepBytes;
     private final EnvOptions environment;
     private final Options options;
     private final IngestExternalFileOptions whole =
             new IngestExternalFileOptions().setMoveFiles(true).setWriteGlobalSeqno(false);
 
-    SortedFiles(Path engine, DBOptions options, ColumnFamilyOptions familyOptions, long bytesPerSync) {
+    SortedFiles(Path engine, DBOptions options, ColumnFamilyOptions familyOptions, long stepBytes) {
         file = engine.resolveSibling(FILE);
-        environment = new EnvOptions().setBytesPerSync(bytesPerSync);
+        this.stepBytes = stepBytes;
+        environment = new EnvOptions().setWritableFileMaxBufferSize(stepBytes).setBytesPerSync(stepBytes);
         this.options = new Options(options, familyOptions);
     }
 
     /** Adds records to a column family, all or none. The records are durable on return. */
-    void add(RocksDB db, ColumnFamilyHandle family, Records records)
+    void add(RocksDB db, ColumnFamilyHandle family, Records records, boolean isUrgent)
             throws RocksDBException, IOException {
         // A file that a killed process left may be a link to one of the engine's files, and must not be overwritten.
         Files.deleteIfExists(file);
         try (SstFileWriter writer = new SstFileWriter(environment, options)) {
             writer.open(file.toString());
-            records.writeTo(writer::put);
+            if (isUrgent) {
+                records.writeTo(writer::put);
+            } else {
+                writeInSteps(records, writer);
+            }
             writer.finish();
         }
         db.ingestExternalFile(family, List.of(file.toString()), whole);
+    }
+
+    /** Syncs after each step. RocksDB's own steps would leave the last megabyte to a single sync. */
+    private void writeInSteps(Records records, SstFileWriter writer) throws RocksDBException, IOException {
+        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            records.writeTo(new Writer() {
+                private long unsyncedBytes;
+
+                @Override
+                public void put(ByteBuffer key, ByteBuffer value) throws RocksDBException, IOException {
+                    unsyncedBytes += value.remaining();
+                    writer.put(key, value);
+                    if (unsyncedBytes >= stepBytes) {
+                        unsyncedBytes = 0;
+                        written.force(false);
+                    }
+                }
+            });
+        }
     }
 
     @Override

@@ -65,7 +65,7 @@ class RocksEngineTests {
             assertThat(files.filter(file -> file.getFileName().toString().startsWith("OPTIONS"))).isNotEmpty()
                     .allSatisfy(options -> assertThat(options).content().contains("recycle_log_file_num=" + reused));
             if (reused > 0) {
-                assertThatThrownBy(() -> engine.addSorted(engine.family(0), writer -> {}))
+                assertThatThrownBy(() -> engine.addSorted(engine.family(0), writer -> {}, false))
                         .isInstanceOf(IllegalStateException.class);
             }
         }

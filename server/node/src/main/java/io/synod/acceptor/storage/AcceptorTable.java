@@ -52,7 +52,10 @@ interface AcceptorTable extends AutoCloseable {
      */
     List<AcceptedEntry> read(long first, int bytesMax) throws IOException;
 
-    /** Frees the disk space of trimmed instances where that is cheap. A failed attempt is repeated later. */
+    /**
+     * Frees the disk space of trimmed instances where that is cheap. A failed attempt is repeated later. Another thread
+     * may commit meanwhile.
+     */
     void reclaim(long trimPoint);
 
     /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */

@@ -59,6 +59,13 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private static final long CLOSE_SECONDS_MAX = 10;
     /** The loop may leave the network alone for this long, because the socket buffers the arriving datagrams. */
     private static final long QUICK_NANOS_MAX = 2_000_000;
+    /**
+     * All acceptors trim at the same moment, and freeing the space slows an acceptor's syncs. So they take turns of
+     * this length by their ids, and a quorum stays quick.
+     */
+    static final long RECLAIM_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
+    /** More turns would delay the last acceptor's flush until its memtable is full under a heavy load. */
+    private static final int RECLAIM_TURNS = 3;
 
     private final Path path;
     private final StoreIdentity fresh;
@@ -76,7 +83,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private long lastCommit;
     private long lastCommitNanos;
     private long durableBatches;
-    private boolean failed;
+    private volatile boolean failed;
     /** The group that was handed over and waits for {@link #commitHere}. */
     private @Nullable Group left;
     /** The loop's thread holds this lock while it commits. */
@@ -171,7 +178,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         }
         for (int i = 0; i < writes.size(); i++) {
             boolean quick = switch (writes.get(i)) {
-                case AcceptorWrite.TrimAdvanced unused -> false; // Files are deleted after a trim.
+                case AcceptorWrite.TrimAdvanced unused -> false; // The store's thread frees the space later.
                 case AcceptorWrite.BatchAccepted accepted -> accepted.ballot().proposerId() != proposerHere;
                 default -> true;
             };
@@ -203,11 +210,48 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     private void run() {
         try {
-            for (Group group = handed.take(); group.number() != END.number(); group = handed.take()) {
-                carryOut(group);
+            // The trim point whose space is still to be freed; 0 if there is none.
+            long trimmed = 0;
+            long turnNanos = 0;
+            while (true) {
+                Group group = trimmed == 0 ? handed.take()
+                        : handed.poll(turnNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                if (group != null && group.number() == END.number()) {
+                    reclaim(trimmed);
+                    return;
+                }
+                if (group != null) {
+                    if (trimmed == 0) {
+                        turnNanos = System.nanoTime() + fresh.id() % RECLAIM_TURNS * RECLAIM_TURN_NANOS;
+                    }
+                    // The writes are read before the commit is reported, because the loop may then reuse their list.
+                    trimmed = Math.max(trimmed, trimPointOf(group));
+                    carryOut(group);
+                }
+                if (System.nanoTime() - turnNanos >= 0) {
+                    reclaim(trimmed);
+                    trimmed = 0;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the highest trim point that a group sets; 0 if it sets none. */
+    private static long trimPointOf(Group group) {
+        long highest = 0;
+        for (Write write : group.writes()) {
+            if (write instanceof AcceptorWrite.TrimAdvanced(long trimPoint)) {
+                highest = trimPoint;
+            }
+        }
+        return highest;
+    }
+
+    private void reclaim(long trimPoint) {
+        if (trimPoint > 0 && !failed) {
+            Objects.requireNonNull(table).reclaim(trimPoint);
         }
     }
 
@@ -219,7 +263,6 @@ public final class DurableAcceptorStore implements AcceptorStore {
             loop.commitFailed(group.number(), new IllegalStateException("an earlier commit failed"));
             return;
         }
-        long before = reachedSoFar.trimPoint();
         try {
             List<AcceptorWrite> writes = own(group.writes(), reachedSoFar);
             if (!writes.isEmpty()) {
@@ -236,14 +279,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
             loop.commitFailed(group.number(), e);
             return;
         }
-        boolean trimmed = reachedSoFar.trimPoint() > before;
-        if (trimmed) {
-            lastCommitNanos = Long.MAX_VALUE; // The next group waits until the files are deleted.
-        }
         loop.committed(group.number());
-        if (trimmed) {
-            engine.reclaim(reachedSoFar.trimPoint());
-        }
     }
 
     /** Returns the acceptor's writes of a group, and checks before the commit that no monotonic value falls. */

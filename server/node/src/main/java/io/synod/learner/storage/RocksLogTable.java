@@ -36,6 +36,8 @@ final class RocksLogTable implements LogTable {
     private static final byte[] NONE = {};
     /** A commit that appends at least this many bytes writes them to a sorted file of their own. */
     private static final long SORTED_BYTES_MIN = 2 << 20;
+    /** So many bytes gather only if the disk cannot keep up. The file is then written without regard for acceptors. */
+    private static final long URGENT_BYTES_MIN = Pace.HURRY_BYTES * 3 / 2;
 
     private final StoreIdentity identity;
     private final RocksEngine engine;
@@ -168,8 +170,9 @@ final class RocksLogTable implements LogTable {
     @Override
     public void commit(long commit, List<LogChange> changes) throws IOException {
         try {
-            boolean sorted = isWorthAFile(changes);
-            long through = sorted ? addSorted(changes) : 0;
+            long bytes = bytesForAFile(changes);
+            boolean sorted = bytes >= SORTED_BYTES_MIN;
+            long through = sorted ? addSorted(changes, bytes >= URGENT_BYTES_MIN) : 0;
             engine.begin(commit, batch);
             if (sorted) {
                 batch.put(state, LogRecords.SORTED, LogRecords.number(through));
@@ -185,29 +188,29 @@ final class RocksLogTable implements LogTable {
         }
     }
 
-    /** Returns whether the changes append enough bytes to the existing log to be worth a sorted file. */
-    private boolean isWorthAFile(List<LogChange> changes) {
+    /** Returns how many bytes the changes append; 0 unless all of those bytes continue the existing log. */
+    private long bytesForAFile(List<LogChange> changes) {
         long bytes = 0;
         for (LogChange change : changes) {
             switch (change) {
                 case LogChange.Appended appended -> {
                     if (!appended.logId().equals(logId)) {
-                        return false;
+                        return 0;
                     }
                     bytes += appended.length();
                 }
                 case LogChange.Replaced unused -> {
-                    return false;
+                    return 0;
                 }
                 case LogChange.Truncated unused -> {
-                    return false;
+                    return 0;
                 }
                 case LogChange.SnapshotTaken unused -> {}
                 case LogChange.SnapshotDropped unused -> {}
                 case LogChange.Cut unused -> {}
             }
         }
-        return bytes >= SORTED_BYTES_MIN;
+        return bytes;
     }
 
     /**
@@ -216,7 +219,7 @@ final class RocksLogTable implements LogTable {
      *
      * @return the last instance
      */
-    private long addSorted(List<LogChange> changes) throws RocksDBException, IOException {
+    private long addSorted(List<LogChange> changes, boolean isUrgent) throws RocksDBException, IOException {
         if (firstInMemtable > 0) {
             // Otherwise the memtable would later become a file that spans the files added now, and the merge would
             // rewrite them all.
@@ -230,7 +233,7 @@ final class RocksLogTable implements LogTable {
                     writer.put(keyOf(appended.instance()), recordOf(appended));
                 }
             }
-        });
+        }, isUrgent);
         return key.getLong(0);
     }
 

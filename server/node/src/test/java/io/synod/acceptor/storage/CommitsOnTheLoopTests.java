@@ -38,9 +38,9 @@ class CommitsOnTheLoopTests {
             assertThat(bench.commitHere(StoreBench.accepted(3, 10))).as("after a slow one").isFalse();
             assertThat(List.of(bench.nextReport(), bench.nextReport(), bench.nextReport()))
                     .containsExactly("committed 1", "committed 2", "committed 3");
-            assertThat(bench.commitHere(new AcceptorWrite.TrimAdvanced(1))).as("files are deleted").isFalse();
+            assertThat(bench.commitHere(new AcceptorWrite.TrimAdvanced(1))).as("a trim").isFalse();
             assertThat(bench.nextReport()).isEqualTo("committed 4");
-            assertThat(bench.commitHere(StoreBench.accepted(4, 10))).as("while files are deleted").isFalse();
+            assertThat(bench.commitHere(StoreBench.accepted(4, 10))).as("after a trim").isTrue();
             assertThat(bench.nextReport()).isEqualTo("committed 5");
             assertThat(bench.commitHere(new AcceptorWrite.Promised(StoreBench.BALLOT))).isTrue();
             bench.handOver(StoreBench.accepted(5, 10));

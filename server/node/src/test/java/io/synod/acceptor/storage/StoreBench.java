@@ -66,6 +66,11 @@ final class StoreBench implements CommitReports, AutoCloseable {
                 new DurableAcceptorStore(directory, cluster, acceptorId, STORAGE, new SplittableRandom(1), -1));
     }
 
+    static StoreBench openAs(Path directory, int acceptorId, DurableAcceptorStore.TableOpener opener) {
+        StoreIdentity identity = new StoreIdentity("test", RoleType.ACCEPTOR, acceptorId, STORAGE, IDENTITY.tag());
+        return new StoreBench(new DurableAcceptorStore(directory, identity, opener, -1, System::nanoTime));
+    }
+
     static StoreBench open(Path directory, DurableAcceptorStore.TableOpener opener, int proposerHere,
             LongSupplier nanoClock) {
         return new StoreBench(new DurableAcceptorStore(directory, IDENTITY, opener, proposerHere, nanoClock));

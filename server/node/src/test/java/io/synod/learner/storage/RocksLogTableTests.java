@@ -158,6 +158,19 @@ class RocksLogTableTests {
         }
     }
 
+    @Test
+    void aFileThatIsWrittenAtOnceReadsLikeOneThatIsWrittenInSteps() throws IOException {
+        try (LogTable table = RocksLogTable.open(engine, IDENTITY)) {
+            append(table, LITTLE);
+            append(table, MUCH);
+            append(table, 2 * MUCH);
+        }
+        try (LogTable table = RocksLogTable.open(engine, IDENTITY)) {
+            assertThat(table.load().last()).isEqualTo(12);
+            requireInstances(table, 1, 12, LITTLE, MUCH, 2 * MUCH);
+        }
+    }
+
     /** F04: an engine that has lost a file without noticing does not pass for one that never had it. */
     @Test
     void aLostFileIsNotTakenForTheEndOfTheLog() throws IOException {
