@@ -78,6 +78,7 @@ public class Acceptor implements Role {
     private final Registrations registrations;
     private final Trimming trimming;
     private final Departure departure;
+    private final BeaconTimer beacons;
     private final LeaderContact leader = new LeaderContact();
     private final AcceptorCounters counters = new AcceptorCounters();
 
@@ -101,13 +102,11 @@ public class Acceptor implements Role {
     private LongUnaryOperator wallClock = nowNanos -> 0;
     private boolean backlogged;
     private Links links = Links.NONE;
-    private long nextBeaconNanos;
     private AcceptorStatusChanged announced;
 
     /**
      * @param recovered the state that was recovered from the store
-     * @param random picks the time offset of the beacons (the acceptor's periodic status messages), so that the
-     *     acceptors do not all send at the same moment
+     * @param random picks the time offset of the first beacons (the acceptor's periodic status messages)
      */
     public Acceptor(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random) {
         this(settings, recovered, random, new AcceptorRules());
@@ -127,6 +126,7 @@ public class Acceptor implements Role {
         pages = new PromisePages(settings, rules, accepted, formation);
         trimming = new Trimming(settings, rules, formation, accepted, counters);
         departure = new Departure(settings, registrations);
+        beacons = new BeaconTimer(settings.heartbeatIntervalNanos());
         promised = recovered.promised();
         watermark = Math.max(recovered.trimPoint(), recovered.watermark());
         writtenWatermark = recovered.watermark();
@@ -164,7 +164,7 @@ public class Acceptor implements Role {
         afterFormation(nowNanos, effects);
         trimming.start(nowNanos);
         sendBeacon(nowNanos, effects);
-        nextBeaconNanos = nowNanos + random.nextLong(settings.heartbeatIntervalNanos()) + 1;
+        beacons.start(nowNanos + random.nextLong(settings.heartbeatIntervalNanos()) + 1);
     }
 
     @Override
@@ -274,10 +274,9 @@ public class Acceptor implements Role {
             effects.write(new AcceptorWrite.WatermarkKnown(watermark));
             writtenWatermark = watermark;
         }
-        if (nextBeaconNanos - nowNanos > 0) {
+        if (!beacons.takeDue(leader.silentMicros(nowNanos), nowNanos)) {
             return;
         }
-        nextBeaconNanos = nowNanos + settings.heartbeatIntervalNanos();
         registrations.expire(nowNanos);
         formation.ask(peers.acceptors(), effects);
         sendBeacon(nowNanos, effects);
@@ -301,7 +300,7 @@ public class Acceptor implements Role {
 
     @Override
     public long nextDeadlineNanos() {
-        return nextBeaconNanos;
+        return beacons.dueNanos();
     }
 
     @Override
@@ -435,6 +434,7 @@ public class Acceptor implements Role {
         // heartbeat does not count.
         if (!heartbeat.ballot().isBelow(promised)) {
             leader.heardFrom(heartbeat.ballot(), nowNanos);
+            beacons.onHeartbeat(nowNanos);
         }
         if (formation.status() == Status.VOTING) {
             watermark = Math.max(watermark, heartbeat.watermark());

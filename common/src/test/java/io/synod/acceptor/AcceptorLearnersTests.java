@@ -32,7 +32,10 @@ import io.synod.role.Effects.Outgoing;
 import io.synod.role.Sender;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What learners, clients and leaders ask of an acceptor, and what it tells them. */
 class AcceptorLearnersTests {
@@ -442,6 +445,23 @@ class AcceptorLearnersTests {
                 AcceptorBench.LOG, AcceptorBeacon.Status.VOTING, Ballot.NONE, BALLOT, 50_000, 0, 3, 0, 0, false));
         assertThat(bench.pass(49_999_999)).isEmpty();
         assertThat(bench.pass(1)).hasSize(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 13, 25, 38, 49})
+    void beaconsFallInStepWithHeartbeats(long firstHeartbeatMillis) {
+        bench.pass(firstHeartbeatMillis * 1_000_000);
+        Heartbeat heartbeat = new Heartbeat(AcceptorBench.LOG, BALLOT, 0);
+        for (int beat = 0; beat < 20; beat++) {
+            bench.give(AcceptorBench.proposerOf(BALLOT), heartbeat);
+            boolean answers = !bench.pass(0).isEmpty();
+            boolean wakes = IntStream.range(0, 49).map(millis -> bench.pass(1_000_000).size()).sum() > 0;
+            bench.nowNanos += 1_000_000;
+            if (beat >= 10) {
+                assertThat(answers).as("heartbeat %d is answered", beat).isTrue();
+                assertThat(wakes).as("the timer fires after heartbeat %d", beat).isFalse();
+            }
+        }
     }
 
     @Test
