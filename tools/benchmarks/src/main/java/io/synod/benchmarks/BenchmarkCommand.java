@@ -25,7 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 + "Ctrl-C ends it with the result so far.",
         subcommands = {
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
-                LatencyBenchmark.class,
+                LatencyBenchmark.class, OptionsBenchmark.class,
                 ConnectionsBenchmark.class, LibraryBenchmark.class, EmbeddedBenchmark.class, StreamsBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,

@@ -36,9 +36,9 @@ import picocli.CommandLine.Option;
 }, footer = "Options of 'synod up' may follow all others.")
 final class LatencyBenchmark extends ClusterBenchmark {
 
-    private static final Point TOP = new Point(100, 1_024);
+    static final Point TOP = new Point(100, 1_024);
     /** The window at a fixed rate is larger, so that a system can make up for a stall. */
-    private static final Point PACED = new Point(1_000, TOP.valueBytes());
+    static final Point PACED = new Point(1_000, TOP.valueBytes());
     /** Each load has a new connection, which runs for so long before it is measured. */
     private static final Span SETTLING = Span.seconds(1);
 

@@ -23,6 +23,8 @@ class BenchmarkCommandTests {
             latency --against aeron                   | Aeron Cluster has no client for a fixed rate
             latency --shares 50,0                     | --shares
             latency --warmup 0s                       | --warmup must be 2s or more
+            options --rate 5                          | --with
+            options --with= --warmup 1s               | --warmup must be 3s or more
             networks --on moon                        | moon
             connections --seconds 0                   | --seconds
             library 0                                 | TURNS

@@ -56,7 +56,7 @@ public abstract class ClusterBenchmark extends TestbedBenchmark {
     /**
      * Starts a cluster, as {@link Testbed#up} does.
      *
-     * @param portsAbove 0, or {@link #SECOND_CLUSTER}
+     * @param portsAbove 0, or a multiple of {@link #SECOND_CLUSTER}
      * @param options of {@code synod up}, beside the user's
      */
     protected BenchCluster up(Testbed testbed, Path checkout, int portsAbove, List<String> options,
