@@ -18,13 +18,14 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A learner in another process, called over HTTP. */
-public record HttpLearner(ServiceCalls calls, PeerAddress address) implements LearnerCalls {
+public final class HttpLearner implements LearnerCalls {
 
     private static final String LOG = "Synod-Log";
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
@@ -32,9 +33,19 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
     private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
 
+    private final ServiceCalls calls;
+    private final PeerAddress address;
+    /** When any subscription has last had a sign of life from this learner. */
+    private final AtomicLong heardNanos = new AtomicLong(System.nanoTime());
+
+    HttpLearner(ServiceCalls calls, PeerAddress address) {
+        this.calls = calls;
+        this.address = address;
+    }
+
     @Override
     public Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
-        return LearnerConnection.open(calls, address, encode(query));
+        return LearnerConnection.open(calls, address, encode(query), heardNanos);
     }
 
     @Override
@@ -152,6 +163,17 @@ public record HttpLearner(ServiceCalls calls, PeerAddress address) implements Le
 
     private HttpRequest.Builder request(String name, String which) throws IOException {
         return calls.authorize(HttpRequest.newBuilder(uri(name, which)).timeout(ANSWER_MAX));
+    }
+
+    /** A learner stays the same through a change of members. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof HttpLearner learner && address.equals(learner.address) && calls.equals(learner.calls);
+    }
+
+    @Override
+    public int hashCode() {
+        return address.hashCode();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A host that vanishes closes no connection, and a learner's own pings are too rare to show that soon. So a reader
  * that waits for a frame pings a quiet learner, and gives the learner up after about eight seconds without any sign of
- * life. Every WebSocket server answers pings (RFC 6455, 5.5.2), so this works with learners of all versions.
+ * life. Every WebSocket server answers pings (RFC 6455, 5.5.2), so this works with learners of all versions. While
+ * other connections hear the same learner, a connection pings less often, so that thousands of readers stay cheap.
  */
 final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscription {
 
@@ -42,6 +44,10 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
     private static final Duration OPEN_MAX = Duration.ofSeconds(5);
     /** The learner is pinged when this time has passed since both its last sign of life and the last ping. */
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** A ping is left out if another connection has heard the learner within this time. */
+    private static final long VOUCHED_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** After this silence a connection pings in any case, because it may be the only one that is broken. */
+    private static final long OWN_SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     /**
      * Silence is counted in pings and not in time. Nothing is heard while the application is slow to take frames or
      * this process is paused, and that time must not count against the learner.
@@ -49,6 +55,7 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
     private static final int UNANSWERED_PINGS_MAX = 3;
 
     private final LongSupplier nanoClock;
+    private final AtomicLong learnerHeardNanos;
     private final LinkedBlockingQueue<Object> frames = new LinkedBlockingQueue<>();
     /**
      * Keeps the buffers of read frames for later frames, because allocating a buffer costs more than reading its bytes.
@@ -65,12 +72,10 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
     private final AtomicInteger unansweredPings = new AtomicInteger();
     private volatile @Nullable WebSocket socket;
 
-    LearnerConnection() {
-        this(System::nanoTime);
-    }
-
-    LearnerConnection(LongSupplier nanoClock) {
+    /** @param learnerHeardNanos when the learner was heard last; all connections to the learner share it */
+    LearnerConnection(LongSupplier nanoClock, AtomicLong learnerHeardNanos) {
         this.nanoClock = nanoClock;
+        this.learnerHeardNanos = learnerHeardNanos;
         this.pingedNanos = nanoClock.getAsLong();
         this.heardNanos = pingedNanos;
     }
@@ -81,9 +86,9 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
      * @param query what to read, as {@code docs/applications.md} has it
      * @throws LearnerCalls.NotOpenedException if there is no connection
      */
-    static LearnerConnection open(ServiceCalls calls, PeerAddress learner, String query)
+    static LearnerConnection open(ServiceCalls calls, PeerAddress learner, String query, AtomicLong learnerHeardNanos)
             throws IOException, InterruptedException {
-        LearnerConnection connection = new LearnerConnection();
+        LearnerConnection connection = new LearnerConnection(System::nanoTime, learnerHeardNanos);
         WebSocket.Builder builder =
                 calls.client().newWebSocketBuilder().subprotocols(PROTOCOL, FORMER_PROTOCOL).connectTimeout(OPEN_MAX);
         String authorization = calls.authorization();
@@ -143,10 +148,13 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
                 return next;
             }
             if (nanosUntilPing() <= 0) {
-                if (unansweredPings.getAndIncrement() >= UNANSWERED_PINGS_MAX) {
-                    return new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
+                pingedNanos = nanoClock.getAsLong();
+                if (!isVouchedFor(pingedNanos)) {
+                    if (unansweredPings.getAndIncrement() >= UNANSWERED_PINGS_MAX) {
+                        return new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
+                    }
+                    ping();
                 }
-                ping();
             }
             left = Math.max(0, nanos) - (nanoClock.getAsLong() - begun);
         } while (left > 0);
@@ -158,8 +166,12 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
         return PING_NANOS - Math.min(now - heardNanos, now - pingedNanos);
     }
 
+    private boolean isVouchedFor(long nowNanos) {
+        return unansweredPings.get() == 0 && nowNanos - heardNanos < OWN_SILENCE_NANOS_MAX
+                && nowNanos - learnerHeardNanos.get() < VOUCHED_NANOS;
+    }
+
     private void ping() {
-        pingedNanos = nanoClock.getAsLong();
         WebSocket connected = socket;
         if (connected != null) {
             // A ping that cannot be sent stays unanswered, so its failure needs no other handling.
@@ -169,6 +181,7 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
 
     private void heard() {
         heardNanos = nanoClock.getAsLong();
+        learnerHeardNanos.set(heardNanos);
         unansweredPings.set(0);
     }
 

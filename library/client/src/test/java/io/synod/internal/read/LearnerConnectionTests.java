@@ -9,11 +9,12 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LearnerConnectionTests {
 
-    private final LearnerConnection connection = new LearnerConnection();
+    private final LearnerConnection connection = new LearnerConnection(System::nanoTime, new AtomicLong());
     private final WebSocket socket = (WebSocket) Proxy.newProxyInstance(WebSocket.class.getClassLoader(),
             new Class<?>[] {WebSocket.class}, (_, _, _) -> null);
 

@@ -8,6 +8,7 @@ import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RefusedConnectionTests {
@@ -25,7 +26,7 @@ class RefusedConnectionTests {
         ServiceCalls calls = ServiceCalls.plain();
         try {
             PeerAddress address = new PeerAddress("127.0.0.1", learner.getAddress().getPort());
-            assertThatThrownBy(() -> LearnerConnection.open(calls, address, "from=1"))
+            assertThatThrownBy(() -> new HttpLearner(calls, address).subscribe(Map.of("from", "1")))
                     .isInstanceOf(LearnerCalls.NotOpenedException.class)
                     .hasMessageContainingAll("answers 429", "too many read here");
         } finally {

@@ -7,6 +7,7 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,12 @@ class SilentLearnerTests {
     private long skippedNanos;
     private int pings;
     private boolean answers;
-    private final LearnerConnection connection = new LearnerConnection(() -> System.nanoTime() + skippedNanos);
+    private boolean neighbourHears;
+    private final AtomicLong learnerHeardNanos = new AtomicLong();
+    private final LearnerConnection connection =
+            new LearnerConnection(() -> System.nanoTime() + skippedNanos, learnerHeardNanos);
+    private final LearnerConnection neighbour =
+            new LearnerConnection(() -> System.nanoTime() + skippedNanos, learnerHeardNanos);
     private final WebSocket socket = (WebSocket) Proxy.newProxyInstance(WebSocket.class.getClassLoader(),
             new Class<?>[] {WebSocket.class},
             (proxy, method, _) -> method.getName().equals("sendPing") ? pinged((WebSocket) proxy) : null);
@@ -48,6 +54,9 @@ class SilentLearnerTests {
         Object next = null;
         for (long passed = 0; next == null && passed < millis; passed += STEP_MILLIS) {
             skip(STEP_MILLIS);
+            if (neighbourHears) {
+                neighbour.onPong(socket, ByteBuffer.allocate(0));
+            }
             next = connection.take(0);
         }
         return next;
@@ -70,6 +79,24 @@ class SilentLearnerTests {
         long begun = System.nanoTime();
         assertThat(connection.take(TimeUnit.SECONDS.toNanos(10))).isEqualTo(SILENT);
         assertThat(System.nanoTime() - begun).isLessThan(TimeUnit.SECONDS.toNanos(10));
+    }
+
+    @Test
+    void aConnectionPingsRarelyWhileAnotherHearsTheLearner() throws InterruptedException {
+        answers = true;
+        neighbourHears = true;
+        assertThat(readFor(65_000)).isNull();
+        assertThat(pings).isBetween(5, 6);
+
+        answers = false;
+        neighbourHears = false;
+        assertThat(readFor(10_000)).as("after the host has vanished").isEqualTo(SILENT);
+    }
+
+    @Test
+    void aConnectionThatAloneIsBrokenIsGivenUpToo() throws InterruptedException {
+        neighbourHears = true;
+        assertThat(readFor(18_000)).isEqualTo(SILENT);
     }
 
     @Test
