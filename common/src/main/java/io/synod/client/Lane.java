@@ -318,7 +318,8 @@ final class Lane {
     /**
      * Resends the blocks that should have been delivered by now. Usually only the oldest block is resent, because its
      * delivery reveals whether other blocks were lost too. If the proposer has changed, or if
-     * {@link ResendTimer#isTimeForAll} returns true, all blocks are resent, up to a limit in bytes.
+     * {@link ResendTimer#isTimeForAll} returns true, all blocks are resent, up to a limit in bytes. A change without a
+     * timeout spares the blocks that the new proposer was already given.
      */
     private void onTimeout(boolean timedOut, boolean moved, long nowNanos, Effects effects) {
         if (!timedOut) {

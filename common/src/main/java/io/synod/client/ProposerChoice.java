@@ -155,7 +155,7 @@ final class ProposerChoice {
     /**
      * Returns how often the client had to choose a proposer again, because the chosen proposer was silent or a new
      * leader was elected. A leader that is elected again with a new ballot counts as a new leader. Whenever this count
-     * rises, the outstanding blocks must be resent.
+     * rises, the outstanding blocks must be resent, unless the chosen proposer was already given them.
      */
     long moves() {
         return moves;

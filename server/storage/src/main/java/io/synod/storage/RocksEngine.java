@@ -5,6 +5,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.runtime.Activities;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ import org.rocksdb.WriteOptions;
  * takes a sequence number that the log of writes skips, and a recovery of reused files may take that gap for the end of
  * the log (<a href="https://github.com/facebook/rocksdb/pull/12918">RocksDB's pull request 12918</a>).
  *
- * <p>One thread commits. Other threads may read {@link #db} meanwhile, and must finish before {@link #close}.
+ * <p>One thread commits. Other threads may read, flush and delete files meanwhile, and must finish before
+ * {@link #close}.
  */
 public final class RocksEngine implements AutoCloseable {
 
@@ -76,11 +78,6 @@ public final class RocksEngine implements AutoCloseable {
     private static final Logger logger = Logger.of(RocksEngine.class);
 
     private static final int LOGS_RECYCLED = 2;
-    /**
-     * A sorted file goes to the disk in steps of this size, one step at a time. A commit's sync waits for whatever the
-     * disk was given before, so larger steps delay decisions.
-     */
-    private static final long STEP_BYTES = 128 << 10;
     /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
     private static final long INFO_LOG_BYTES_MAX = 16 << 20;
@@ -110,12 +107,14 @@ public final class RocksEngine implements AutoCloseable {
         boolean create = purpose == Purpose.MAKE;
         mark = purpose == Purpose.READ ? null
                 : SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
+        WriteSteps steps = purpose == Purpose.USE ? WriteSteps.of(directory) : WriteSteps.LARGE;
         options = new DBOptions().setCreateIfMissing(create).setCreateMissingColumnFamilies(create)
                 .setErrorIfExists(create)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setRecycleLogFileNum(identity.role() == RoleType.ACCEPTOR ? LOGS_RECYCLED : 0)
                 .setAtomicFlush(true).setMaxManifestFileSize(MANIFEST_BYTES_MAX)
-                .setWritableFileMaxBufferSize(STEP_BYTES).setBytesPerSync(STEP_BYTES).setStrictBytesPerSync(true)
+                .setWritableFileMaxBufferSize(steps.bytes()).setBytesPerSync(steps.bytes())
+                .setStrictBytesPerSync(steps.awaitsEach())
                 // A commit that failed is never tried again (rule S2).
                 .setMaxBgErrorResumeCount(0)
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
@@ -129,7 +128,7 @@ public final class RocksEngine implements AutoCloseable {
                 .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(sizes.blockBytes()))
                 .setWriteBufferSize(sizes.memtableBytes())
                 .setMaxWriteBufferNumber(sizes.memtablesMax());
-        sortedFiles = new SortedFiles(directory, options, familyOptions, STEP_BYTES);
+        sortedFiles = new SortedFiles(directory, options, familyOptions, steps, FileChannel::open);
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
         names.forEach(family -> descriptors.add(new ColumnFamilyDescriptor(family, familyOptions)));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -35,20 +36,28 @@ public final class SortedFiles implements AutoCloseable {
         void writeTo(Writer writer) throws RocksDBException, IOException;
     }
 
+    /** Opens a file. Tests substitute an opener that fails. */
+    @FunctionalInterface
+    interface Opener {
+        FileChannel open(Path file, OpenOption... options) throws IOException;
+    }
+
     /** The name under which a file is written, beside the engine's directory. */
     private static final String FILE = "sorted.forming";
 
     private final Path file;
-    private final long stepBytes;
+    private final WriteSteps steps;
+    private final Opener opener;
     private final EnvOptions environment;
     private final Options options;
     private final IngestExternalFileOptions whole =
             new IngestExternalFileOptions().setMoveFiles(true).setWriteGlobalSeqno(false);
 
-    SortedFiles(Path engine, DBOptions options, ColumnFamilyOptions familyOptions, long stepBytes) {
+    SortedFiles(Path engine, DBOptions options, ColumnFamilyOptions familyOptions, WriteSteps steps, Opener opener) {
         file = engine.resolveSibling(FILE);
-        this.stepBytes = stepBytes;
-        environment = new EnvOptions().setWritableFileMaxBufferSize(stepBytes).setBytesPerSync(stepBytes);
+        this.steps = steps;
+        this.opener = opener;
+        environment = new EnvOptions().setWritableFileMaxBufferSize(steps.bytes()).setBytesPerSync(steps.bytes());
         this.options = new Options(options, familyOptions);
     }
 
@@ -59,7 +68,7 @@ public final class SortedFiles implements AutoCloseable {
         Files.deleteIfExists(file);
         try (SstFileWriter writer = new SstFileWriter(environment, options)) {
             writer.open(file.toString());
-            if (isUrgent) {
+            if (isUrgent || !steps.awaitsEach()) {
                 records.writeTo(writer::put);
             } else {
                 writeInSteps(records, writer);
@@ -71,20 +80,31 @@ public final class SortedFiles implements AutoCloseable {
 
     /** Syncs after each step. RocksDB's own steps would leave the last megabyte to a single sync. */
     private void writeInSteps(Records records, SstFileWriter writer) throws RocksDBException, IOException {
-        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            records.writeTo(new Writer() {
-                private long unsyncedBytes;
+        records.writeTo(new Writer() {
+            private long unsyncedBytes;
 
-                @Override
-                public void put(ByteBuffer key, ByteBuffer value) throws RocksDBException, IOException {
-                    unsyncedBytes += value.remaining();
-                    writer.put(key, value);
-                    if (unsyncedBytes >= stepBytes) {
-                        unsyncedBytes = 0;
-                        written.force(false);
-                    }
+            @Override
+            public void put(ByteBuffer key, ByteBuffer value) throws RocksDBException, IOException {
+                unsyncedBytes += value.remaining();
+                writer.put(key, value);
+                if (unsyncedBytes >= steps.bytes()) {
+                    unsyncedBytes = 0;
+                    syncStep();
                 }
-            });
+            }
+        });
+    }
+
+    private void syncStep() throws IOException {
+        FileChannel written;
+        try {
+            written = opener.open(file, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            // The process may have too many files open, which must not fail the store. RocksDB syncs at the end.
+            return;
+        }
+        try (written) {
+            written.force(false);
         }
     }
 

@@ -61,7 +61,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private static final long QUICK_NANOS_MAX = 2_000_000;
     /**
      * All acceptors trim at the same moment, and freeing the space slows an acceptor's syncs. So they take turns of
-     * this length by their ids, and a quorum stays quick.
+     * this length by their ids. If the ids are consecutive, a quorum stays quick.
      */
     static final long RECLAIM_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
     /** More turns would delay the last acceptor's flush until its memtable is full under a heavy load. */

@@ -65,6 +65,29 @@ class ReclaimTurnsTests {
     }
 
     @Test
+    void commitsOnTheLoopSurviveFlushesAndDeletionsBesideThem() {
+        Path directory = temporary.resolve("acceptor-0");
+        int instances = 1_500;
+        int batchBytes = 64 << 10;
+        // With a clock that stands still, every commit counts as quick.
+        try (StoreBench bench = StoreBench.open(directory, RocksTable::open, -1, () -> 0)) {
+            for (int instance = 1; instance <= instances; instance++) {
+                assertThat(bench.commitHere(StoreBench.accepted(instance, batchBytes))).isTrue();
+                assertThat(bench.nextReport()).startsWith("committed");
+                if (instance % 280 == 0) {
+                    assertThat(bench.commit(new AcceptorWrite.TrimAdvanced(instance - 50))).startsWith("committed");
+                }
+            }
+        }
+        try (StoreBench bench = StoreBench.open(directory)) {
+            assertThat(bench.recovered.trimPoint()).isEqualTo(1_350);
+            assertThat(bench.recovered.accepted()).hasSize(150).allSatisfy(entry -> assertThat(
+                    new AcceptorWrite.BatchAccepted(entry.instance(), entry.ballot(), entry.value()))
+                    .isEqualTo(StoreBench.accepted(entry.instance(), batchBytes)));
+        }
+    }
+
+    @Test
     void aTrimThatIsNotDurableDeletesNothing() {
         try (StoreBench bench = open(1)) {
             assertThat(bench.commit(StoreBench.accepted(1, 10), new AcceptorWrite.TrimAdvanced(1)))
