@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -124,6 +125,25 @@ class StreamsTests {
         }
         assertThat(log.stream("count").read().values())
                 .isEqualTo(IntStream.range(0, 60).mapToObj(String::valueOf).toList());
+    }
+
+    @Test
+    void aReadThatWaitsAtAKilledMemberGoesOnAtTheNext(TestCluster cluster, Synod synod) throws Exception {
+        Log<String> log = synod.log(Codec.TEXT);
+        log.append(Append.of("one").to("a")).join();
+        // Without a quorum, the read waits at the first client's member, which is member 0.
+        cluster.pause(1);
+        cluster.pause(2);
+        FutureTask<History<String>> read = new FutureTask<>(() -> log.stream("a").read());
+        Thread reader = Thread.ofPlatform().start(read);
+        await().until(() -> reader.getState() == Thread.State.TIMED_WAITING);
+
+        cluster.partition(0);
+        cluster.resume(1);
+        cluster.resume(2);
+        cluster.kill(0);
+
+        assertThat(read.get().values()).containsExactly("one");
     }
 
     private static void countTo(int end, Log<String> log) {

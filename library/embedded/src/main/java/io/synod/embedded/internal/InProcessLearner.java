@@ -67,6 +67,10 @@ final class InProcessLearner implements LearnerCalls {
         try {
             return new BinaryPages(learner.log(), new StreamChecks(learner)).page(parametersOf(query));
         } catch (ProblemException e) {
+            if (!learner.equals(learner())) {
+                // The member of a test has gone away while the page waited, and another member stands in for it.
+                return page(query);
+            }
             throw new NotOpenedException(new Disconnection(e.status(), name + " refuses: " + e.getMessage()));
         }
     }
