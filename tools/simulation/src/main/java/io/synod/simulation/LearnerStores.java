@@ -55,6 +55,7 @@ final class LearnerStores {
     /** What the present log takes over from former logs; null for nothing. */
     private @Nullable Continuation continuation;
     private int made;
+    private boolean isHealed;
 
     /** @param connects whether the link from one host to another is open */
     LearnerStores(Options options, Roles roles, EventQueue events, SeededRandom random, ClusterChecker checker,
@@ -155,7 +156,8 @@ final class LearnerStores {
     void damage(Host host, Learner learner, LongConsumer found) {
         host.execute((_, _) -> {
             LearnerDisk disk = disks[host.id()];
-            if (disk == null || disk.last() < disk.first() || lent[host.id()] != null) {
+            // A host that hung may have its next round only after the faults have ended.
+            if (isHealed || disk == null || disk.last() < disk.first() || lent[host.id()] != null) {
                 return;
             }
             long instance = random.between(disk.first(), disk.last());
@@ -285,6 +287,7 @@ final class LearnerStores {
 
     /** Ends all faults of the disks. */
     void heal() {
+        isHealed = true;
         for (LearnerDisk disk : disks) {
             if (disk != null) {
                 disk.heal();
