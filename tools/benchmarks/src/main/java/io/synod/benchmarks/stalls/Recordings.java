@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -104,7 +105,8 @@ final class Recordings {
                 if (job.group(4).equals("started")) {
                     // A flush of several column families starts once for each family.
                     begunByJob.putIfAbsent(job.group(2), time(job));
-                } else if (begunByJob.remove(job.group(2)) instanceof Instant begun) {
+                } else if (begunByJob.containsKey(job.group(2))) {
+                    Instant begun = Objects.requireNonNull(begunByJob.remove(job.group(2)));
                     activities.add(new Activity(process, store + "'s " + job.group(3), "", begun, time(job)));
                 }
             }

@@ -57,10 +57,18 @@ class ArchitectureTests {
     @Test
     void commonNeedsOnlyTheJdk() {
         noClasses().should().dependOnClassesThat()
-                .resideOutsideOfPackages("java..", "io.synod..", "javax..", "org.jspecify..", "")
+                .resideOutsideOfPackages("java..", "io.synod..", "javax..", "jdk.jfr", "org.jspecify..", "")
                 .because(
                         "applications, the simulation and the command line use it without Spring, Micrometer"
                                 + " or a logger")
+                .check(COMMON);
+    }
+
+    @Test
+    void onlyActivitiesUseTheFlightRecorder() {
+        noClasses().that().haveNameNotMatching("io.synod.runtime.Activities([$].*)?")
+                .should().dependOnClassesThat().resideInAPackage("jdk.jfr")
+                .because("an application's runtime may lack that module, and only Activities checks for it")
                 .check(COMMON);
     }
 
