@@ -265,10 +265,10 @@ final class LearnerStores {
         continuation = next;
     }
 
-    /** Whether another running learner of the same log has what a learner needs next, or a snapshot that covers it. */
+    /** Whether a peer of the same log that answers has what a learner needs next, or a snapshot that covers it. */
     boolean anyGives(Learner learner) {
         return http().running().stream()
-                .anyMatch(peer -> service(learner.id()).knows(peer.learner().id())
+                .anyMatch(peer -> service(learner.id()).knows(peer.learner().id()) && !peer.host().isHung()
                         && peer.learner().logId().equals(learner.logId()) && peer.gives(learner.progress().next()));
     }
 

@@ -305,16 +305,10 @@ final class LivenessCheck {
     private boolean isLost(int learner) {
         for (HostedRoles roles : hostedRoles) {
             if (roles.learner() != null && roles.learner().id() == learner) {
-                return roles.learner().progress().needsPeer()
-                        && !(learnerStores.anyGives(roles.learner()) && anyGivesThatAnswers(roles.learner()));
+                return roles.learner().progress().needsPeer() && !learnerStores.anyGives(roles.learner());
             }
         }
         return false;
-    }
-
-    private boolean anyGivesThatAnswers(Learner learner) {
-        return learnerStores.http().running().stream().anyMatch(peer -> !peer.host().isHung()
-                && peer.learner().logId().equals(learner.logId()) && peer.gives(learner.progress().next()));
     }
 
     private int leaders() {
