@@ -35,9 +35,12 @@ final class PeersBenchmark extends ClusterBenchmark {
 
     private static final int CALLERS_MAX = 1_000;
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
-    /** A replicated object begins with the log, of which learners in memory keep no snapshots. */
-    private static final Map<String, String> LONG_MEMORY =
-            Map.of("PAXOS_LEARNER_MEMORYINSTANCES", "1048576", "PAXOS_LEARNER_MEMORYBYTES", "256MB");
+    /**
+     * A replicated object begins with the log, of which learners in memory keep no snapshots. A learner takes at most
+     * half of the direct memory.
+     */
+    private static final Map<String, String> LONG_MEMORY = Map.of("PAXOS_LEARNER_MEMORYINSTANCES", "1048576",
+            "PAXOS_LEARNER_MEMORYBYTES", "256MB", "SYNOD_JAVA_OPTS", "-XX:MaxDirectMemorySize=768m");
 
     @Option(names = "--workload", paramLabel = "append|put-get", description = {
             "append: values are kept under way, as by 'synod bench' (the default).",
