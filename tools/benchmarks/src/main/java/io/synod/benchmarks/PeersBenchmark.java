@@ -40,7 +40,8 @@ final class PeersBenchmark extends ClusterBenchmark {
      * half of the direct memory.
      */
     private static final Map<String, String> LONG_MEMORY = Map.of("PAXOS_LEARNER_MEMORYINSTANCES", "1048576",
-            "PAXOS_LEARNER_MEMORYBYTES", "256MB", "SYNOD_JAVA_OPTS", "-XX:MaxDirectMemorySize=768m");
+            "PAXOS_LEARNER_MEMORYBYTES", "256MB",
+            "SYNOD_JAVA_OPTS", "-XX:MaxDirectMemorySize=768m " + System.getenv().getOrDefault("SYNOD_JAVA_OPTS", ""));
 
     @Option(names = "--workload", paramLabel = "append|put-get", description = {
             "append: values are kept under way, as by 'synod bench' (the default).",
