@@ -152,7 +152,8 @@ class SharedSnapshotsTests {
         }
         copies.getFirst().call().set(5);
 
-        await().atMost(SOON).ignoreException(SynodException.class).until(() -> copies.getLast().read().get() == 5);
+        await().atMost(SOON).ignoreExceptionsInstanceOf(SynodException.class)
+                .until(() -> copies.getLast().read().get() == 5);
     }
 
     /** Activates version 2 while member 2 is down, and returns when member 0 has a snapshot of that version. */
@@ -188,7 +189,8 @@ class SharedSnapshotsTests {
         await().atMost(SOON).until(() -> late.applied() > 0);
         members.start(0, sealed);
         members.start(1, sealed);
-        await().atMost(SOON).ignoreException(SynodException.class).until(() -> late.read().get() == 700);
+        await().atMost(SOON).ignoreExceptionsInstanceOf(SynodException.class)
+                .until(() -> late.read().get() == 700);
     }
 
     @Test

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,11 +142,36 @@ public final class BitFlips {
         StoreFiles.deleteTree(copy);
     }
 
-    /** Copies a directory as a kill would leave it, and leaves out the native code, which is large. */
+    /**
+     * Copies a directory as a kill would leave it, and leaves out the native code, which is large. An open engine may
+     * compact its files meanwhile, so the copy is repeated until no file has changed during it.
+     */
     public static Path copy(Path from, Path to) throws IOException {
-        for (Path path : tree(from, path -> !path.toString().contains("/native/"))) {
-            Files.copy(path, to.resolve(from.relativize(path)));
+        Exception last = null;
+        for (int tries = 0; tries < 100; tries++) {
+            try {
+                Map<Path, Long> before = sizes(from);
+                for (Path path : before.keySet()) {
+                    Files.copy(path, to.resolve(from.relativize(path)));
+                }
+                if (before.equals(sizes(from))) {
+                    return to;
+                }
+            } catch (NoSuchFileException | UncheckedIOException e) {
+                last = e;
+            }
+            if (Files.exists(to)) {
+                StoreFiles.deleteTree(to);
+            }
         }
-        return to;
+        throw new IOException(from + " keeps changing", last);
+    }
+
+    private static Map<Path, Long> sizes(Path directory) throws IOException {
+        Map<Path, Long> sizes = new LinkedHashMap<>();
+        for (Path path : tree(directory, path -> !path.toString().contains("/native/"))) {
+            sizes.put(path, Files.size(path));
+        }
+        return sizes;
     }
 }
