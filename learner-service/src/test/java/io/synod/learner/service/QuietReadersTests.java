@@ -87,9 +87,9 @@ class QuietReadersTests {
     }
 
     /** Appends to another stream, and lets the watch scan each value before the log forgets it. */
-    private void appendBusy() throws InterruptedException {
+    private void appendBusy(int instances) throws InterruptedException {
         try (LogWatch.Follower busy = watch.follow(Interest.of(null, StreamFilter.of(List.of("busy"))))) {
-            for (int i = 0; i < BUSY_INSTANCES; i++) {
+            for (int i = 0; i < instances; i++) {
                 append("busy");
                 assertThat(busy.await(LogPosition.atStartOf(log.last()), LONG)).isNotNull();
             }
@@ -126,7 +126,7 @@ class QuietReadersTests {
             quiet.add(subscribe("quiet-" + i + (i % 2 == 0 ? "/x" : "/*"), false));
         }
         awaitIdle(200);
-        appendBusy();
+        appendBusy(BUSY_INSTANCES);
         for (int i = 6; i <= 7; i++) {
             append("quiet-" + i + "/x");
             assertThat(quiet.get(i).take()).contains("of quiet-" + i);
@@ -141,7 +141,7 @@ class QuietReadersTests {
         for (String accept : List.of(PAGE, LINES)) {
             String waits = accept.equals(PAGE) ? "wait=60000" : "follow=true";
             Future<String> answer = request(accept, filter + "&from=latest&limit=1&" + waits);
-            appendBusy();
+            appendBusy(BUSY_INSTANCES);
             append("quiet");
             assertThat(answer.get()).contains("of quiet").doesNotContain("problem");
             assertThat(examined.getAndSet(0)).isEqualTo(1);
@@ -151,7 +151,7 @@ class QuietReadersTests {
     @Test
     void anEmptyPageContinuesAfterWhatItHasSleptThrough() throws Exception {
         Future<String> answer = request(PAGE, "stream=quiet&from=latest&wait=60000");
-        appendBusy();
+        appendBusy(BUSY_INSTANCES);
         // Closing ends the wait as a timeout does.
         watch.close();
         assertThat(answer.get()).contains("\"next\":\"" + (BUSY_INSTANCES + 1) + ":0\"");
@@ -162,7 +162,7 @@ class QuietReadersTests {
     @ValueSource(strings = {"stream=quiet", "client=9/9"})
     void linesEndWithTheirLastInstanceThoughItHasNothingForThem(String filter) throws Exception {
         Future<String> answer = request(LINES, filter + "&from=1&follow=true&to=" + BUSY_INSTANCES);
-        appendBusy();
+        appendBusy(BUSY_INSTANCES);
         // The wait for a heartbeat would have ended with an empty line.
         assertThat(answer.get()).isEmpty();
     }
@@ -175,11 +175,13 @@ class QuietReadersTests {
         }
         awaitIdle(20);
         long startNanos = System.nanoTime();
-        appendBusy();
+        // A subscriber that is woken for progress may be slow to read, so the log must retain all these instances.
+        int instances = 15;
+        appendBusy(instances);
         // The first frame of each subscriber was sent before it waited.
         int frames = -quiet.size();
         for (BlockingQueue<String> each : quiet) {
-            while (!each.take().startsWith("{\"next\":" + (BUSY_INSTANCES + 1) + ",")) {
+            while (!each.take().startsWith("{\"next\":" + (instances + 1) + ",")) {
                 frames++;
             }
         }
