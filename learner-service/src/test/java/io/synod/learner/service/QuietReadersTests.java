@@ -149,6 +149,14 @@ class QuietReadersTests {
     }
 
     @Test
+    void linesOfOneLogEndWhenTheLearnerTurnsOutToHaveAnother() throws Exception {
+        Future<String> answer = request(LINES, "from=1&log=0000000000000abc&follow=true&limit=1");
+        log.nameLog(new LogId(0xdef));
+        append("quiet");
+        assertThat(answer.get()).contains("urn:synod:problem:other-log").doesNotContain("of quiet");
+    }
+
+    @Test
     void anEmptyPageContinuesAfterWhatItHasSleptThrough() throws Exception {
         Future<String> answer = request(PAGE, "stream=quiet&from=latest&wait=60000");
         appendBusy(BUSY_INSTANCES);

@@ -101,7 +101,7 @@ final class ValueLines {
         }
         Interest interest = new Interest(range.client(), range.start().streams(), false, range.to());
         try (LogWatch.Follower follower = subscribers.watch().follow(interest)) {
-            new Writer(range, request).write(follower);
+            new Writer(range, request).writeOfOneLog(follower);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
@@ -125,7 +125,23 @@ final class ValueLines {
             this.left = range.limit();
         }
 
-        void write(LogWatch.Follower follower) throws IOException, InterruptedException {
+        /** A learner that has just been restored learns the name of its log only while the stream waits. */
+        void writeOfOneLog(LogWatch.Follower follower) throws IOException, InterruptedException {
+            try {
+                write(follower);
+            } catch (ProblemException otherLog) {
+                if (out == null) {
+                    throw otherLog;
+                }
+                writeProblem(otherLog);
+            }
+        }
+
+        private void requireSameLog() {
+            ReadProblems.requireSameLog(log, range.logId(), range.start().position());
+        }
+
+        private void write(LogWatch.Follower follower) throws IOException, InterruptedException {
             LogPosition position = range.start().read(log, VALUES_A_READ, BYTES_A_READ, this);
             String end = null;
             while (left > 0 && position.instance() <= range.to() && end == null) {
@@ -135,6 +151,7 @@ final class ValueLines {
                     out().flush();
                     LogPosition more = follower.await(position,
                             log.paused() == null ? follower.spread(IDLE_NANOS) : Subscriber.PAUSED_NANOS);
+                    requireSameLog();
                     end = ended(follower);
                     String paused = log.paused();
                     if (more == null && end == null && paused != null) {
@@ -178,6 +195,7 @@ final class ValueLines {
 
         @Override
         protected boolean wants(long instance, SessionId session) {
+            requireSameLog();
             return (left > 0 || isInAppend) && instance <= range.to()
                     && (range.client() == null || range.client().equals(session));
         }
