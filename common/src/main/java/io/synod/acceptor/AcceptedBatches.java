@@ -181,6 +181,14 @@ final class AcceptedBatches {
         return diskNearlyFull ? Math.max(1, used) : used;
     }
 
+    /**
+     * Returns whether there will soon be no room for the instance after a watermark. An acceptor that has missed
+     * instances holds few batches, but may be far from its trim point all the same.
+     */
+    boolean isNearlyFullAt(long watermark) {
+        return isNearlyFull() || (double) (watermark - base()) / instancesMax > NEARLY_FULL;
+    }
+
     /** Returns whether there will soon be no room for new instances. */
     boolean isNearlyFull() {
         return used() > NEARLY_FULL || diskLow;

@@ -449,7 +449,7 @@ public class Acceptor implements Role {
     private void sendBeacon(long nowNanos, Effects effects) {
         effects.send(registrations.forBeacons(), new AcceptorBeacon(formation.own(), formation.logId(),
                 formation.status(), promised, leader.ballot(), leader.silentMicros(nowNanos), accepted.trimPoint(),
-                watermark, highestAccepted(), accepted.stored(), accepted.isNearlyFull()));
+                watermark, highestAccepted(), accepted.stored(), accepted.isNearlyFullAt(watermark)));
         departure.announce(memberships, effects);
         sendClockReading(nowNanos, effects);
     }

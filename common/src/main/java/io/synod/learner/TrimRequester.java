@@ -189,7 +189,8 @@ final class TrimRequester {
      * nothing. Then nothing more would be delivered, and no further trim would be requested.
      *
      * <p>Only the nearly full acceptor is asked to trim the newest instances, because clients may still have to fetch
-     * them from the other acceptors. That request ends at the highest instance that the acceptor has accepted.
+     * them from the other acceptors. That request ends at the highest instance that the acceptor has accepted, or at
+     * the others' trim point if the acceptor has missed everything up to there.
      */
     void onNearlyFull(int acceptor, AcceptorBeacon beacon, long delivered, long nowNanos) {
         if (!settings.trim().allowed()) {
@@ -202,7 +203,7 @@ final class TrimRequester {
         countFrom(delivered);
         ask(beforeSlack(delivered), nowNanos);
         long instance = own.instance();
-        long newest = Math.min(delivered, beacon.highestAccepted());
+        long newest = Math.min(delivered, Math.max(beacon.highestAccepted(), trimmed));
         if (target <= beacon.trimPoint() && newest > Math.max(instance, beacon.trimPoint())) {
             instance = newest;
             nextSendNanos = nowNanos;
