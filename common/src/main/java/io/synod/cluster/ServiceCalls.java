@@ -240,7 +240,13 @@ public final class ServiceCalls {
         return connection;
     }
 
-    private HttpURLConnection open(PeerAddress service, String path, Duration wait) throws IOException {
+    /**
+     * Prepares a request for a path of a service.
+     *
+     * @param wait the read timeout
+     * @throws IOException if the token cannot be read
+     */
+    public HttpURLConnection open(PeerAddress service, String path, Duration wait) throws IOException {
         HttpURLConnection connection = open(URI.create(scheme() + "://" + service + path));
         connection.setConnectTimeout((int) CONNECT_MAX.toMillis());
         connection.setReadTimeout((int) wait.toMillis());

@@ -1,16 +1,18 @@
 package io.synod.learner;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.message.PrefixHash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that results from the decided log up to a position: the session table, the idempotency keys, the last
- * position of each stream, the consumers, the protocol level and the rolling hash. The state depends only on the log.
- * So it can be snapshotted, given to a peer, and rebuilt from a snapshot and the log after it.
- * Not thread-safe.
+ * position of each stream, the consumers, the last change of each replicated object, the protocol level and the rolling
+ * hash. The state depends only on the log. So it can be snapshotted, given to a peer, and rebuilt from a snapshot and
+ * the log after it. Not thread-safe.
  */
 public final class LogState {
 
@@ -18,6 +20,8 @@ public final class LogState {
     private final RollingHash hash;
     private final DeliveredChanges changes = new DeliveredChanges();
     private LogLevel level = LogLevel.FIRST;
+    /** Is null below protocol level 4. */
+    private @Nullable ObjectTable objects;
     private long position;
     private long values;
     private long applied;
@@ -57,6 +61,7 @@ public final class LogState {
                 snapshot.instance(),
                 content.values());
         state.level = content.level();
+        state.objects = content.objects();
         return state;
     }
 
@@ -94,6 +99,12 @@ public final class LogState {
         List<Run> runs = sessions.apply(instance, batch);
         for (int i = 0; i < runs.size(); i++) {
             values += runs.get(i).count();
+        }
+        if (objects == null && level.present() >= Levels.BOUND) {
+            objects = new ObjectTable(instance - 1, false);
+        }
+        if (objects != null) {
+            objects.apply(instance, runs);
         }
         StreamTable streams = sessions.streams();
         hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);
@@ -137,6 +148,11 @@ public final class LogState {
         return streams == null ? List.of() : List.copyOf(streams.consumers());
     }
 
+    /** Returns what this state of a log knows about a replicated object; null below protocol level 4. */
+    public @Nullable ObjectHistory historyOf(String object, LogId logId) {
+        return objects == null ? null : objects.historyOf(object, logId, position);
+    }
+
     /** Returns a snapshot of the state as it is now. */
     public LearnerSnapshot snapshot(LogId logId) {
         SnapshotWriter writer = beginSnapshot();
@@ -146,12 +162,12 @@ public final class LogState {
 
     /** Begins a snapshot of the current state. No batch may be applied until the snapshot is completely written. */
     SnapshotWriter beginSnapshot() {
-        return new SnapshotWriter(level, values, hash, sessions);
+        return new SnapshotWriter(level, objects, values, hash, sessions);
     }
 
     /** An upper bound on the size of a snapshot, in bytes. */
     long snapshotBytesMax() {
-        return SnapshotCodec.lengthMax(hash, sessions);
+        return SnapshotCodec.lengthMax(objects, hash, sessions);
     }
 
     SessionTable sessions() {

@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes a {@link LogState} in big-endian order. The format depends on the log. Format 3, which earlier versions can
  * read, is written until the log announces a protocol level above 2. Format 4 adds the level, and is written from then
- * on. Format 5 adds the streams, and is written once the log contains an append. Format 2 can be read but is never
- * written. It lacks the field "buffered since instance". In the following layout, each field's size in bytes is given
- * in parentheses:
+ * on. Format 5 adds the streams, and is written once the log contains an append. Format 6 adds the replicated objects,
+ * and is written from protocol level 4 on. Format 2 can be read but is never written. It lacks the field "buffered
+ * since instance". In the following layout, each field's size in bytes is given in parentheses:
  *
  * <pre>
  *   format number (4)
  *   from format 4 on: level (1), next level (1), first instance of the next level (8)
+ *   only in format 6:
+ *     has streams (1; the value is 0 or 1), objects are unknown through instance (8), that past is confirmed (1)
+ *     objects: count (4), each: hash of the name (8), first changed at instance (8), last changed at instance (8)
  *   values delivered (8), rolling hash (8)
  *   kept hashes: count (4), each: instance (8), hash (8)
  *   limits: sessions (4), window (4), expiry (8), keys (4)
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *       digest of the key (16; only with a key), the values (as many bytes as the length says)
  *   keys, least recently used first: count (4), each:
  *     digest of the key (16), digest of the value (16), delivered at instance (8), index (4), last used at instance (8)
- *   only in format 5:
+ *   in format 5, and in format 6 if it has streams:
  *     floor (12)
  *     consumers: count (4), each: length of the name (1), name, position (12), time of the last move (8)
  *     streams, least recently written first: count (4), each: hash (8), last position (12)
@@ -45,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotCodec {
 
+    private static final int FORMAT_WITH_OBJECTS = 6;
     private static final int FORMAT_WITH_STREAMS = 5;
     private static final int FORMAT_WITH_LEVEL = 4;
     private static final int FORMAT = 3;
@@ -63,6 +67,7 @@ final class SnapshotCodec {
     /** The decoded contents of a snapshot. */
     record Content(
             LogLevel level,
+            @Nullable ObjectTable objects,
             long values,
             long hash,
             List<PrefixHash> kept,
@@ -74,17 +79,18 @@ final class SnapshotCodec {
     private SnapshotCodec() {}
 
     /** Returns an upper bound on the size of a snapshot, without visiting each session. */
-    static long lengthMax(RollingHash hash, SessionTable table) {
+    static long lengthMax(@Nullable ObjectTable objects, RollingHash hash, SessionTable table) {
         StreamTable streams = table.streams();
         // bufferedCost() counts more overhead for buffered values than a snapshot needs. So it is an upper bound on the
         // size of those values in the snapshot.
-        return headLength(hash) + (long) SESSION_BYTES * table.size() + table.bufferedCost()
+        return headLength(objects, hash) + (long) SESSION_BYTES * table.size() + table.bufferedCost()
                 + Integer.BYTES + (long) KEY_BYTES * table.keys().size()
                 + (streams == null ? 0 : streamsHeadLengthMax(streams) + (long) STREAM_BYTES * streams.ends().size());
     }
 
-    static int headLength(RollingHash hash) {
-        return HEADER_BYTES_MAX + HASH_BYTES * hash.kept().size() + LIMITS_BYTES;
+    static int headLength(@Nullable ObjectTable objects, RollingHash hash) {
+        return HEADER_BYTES_MAX + (objects == null ? 0 : 1 + objects.length()) + HASH_BYTES * hash.kept().size()
+                + LIMITS_BYTES;
     }
 
     static int length(Session.Buffered buffered) {
@@ -92,12 +98,17 @@ final class SnapshotCodec {
     }
 
     /** Writes everything that precedes the sessions, and the number of sessions. */
-    static void writeHead(LogLevel level, long values, RollingHash hash, SessionTable table, ByteBuffer out) {
+    static void writeHead(LogLevel level, @Nullable ObjectTable objects, long values, RollingHash hash,
+            SessionTable table, ByteBuffer out) {
         if (level.equals(LogLevel.FIRST)) {
             out.putInt(FORMAT);
         } else {
-            out.putInt(table.streams() == null ? FORMAT_WITH_LEVEL : FORMAT_WITH_STREAMS).put((byte) level.present())
+            int withoutObjects = table.streams() == null ? FORMAT_WITH_LEVEL : FORMAT_WITH_STREAMS;
+            out.putInt(objects == null ? withoutObjects : FORMAT_WITH_OBJECTS).put((byte) level.present())
                     .put((byte) level.next()).putLong(level.start());
+        }
+        if (objects != null) {
+            objects.writeTo(out.put((byte) (table.streams() == null ? 0 : 1)));
         }
         out.putLong(values).putLong(hash.current());
         List<PrefixHash> kept = hash.kept();
@@ -180,13 +191,15 @@ final class SnapshotCodec {
         ByteBuffer in = bytes.buffer();
         try {
             int format = in.getInt();
-            if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_STREAMS) {
+            if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_OBJECTS) {
                 throw new IllegalArgumentException(
                         "a snapshot of format " + format + "; this build reads " + FORMAT_WITHOUT_SINCE
-                                + " to " + FORMAT_WITH_STREAMS);
+                                + " to " + FORMAT_WITH_OBJECTS);
             }
             LogLevel level =
                     format >= FORMAT_WITH_LEVEL ? new LogLevel(in.get(), in.get(), in.getLong()) : LogLevel.FIRST;
+            boolean hasStreams = format == FORMAT_WITH_OBJECTS ? in.get() != 0 : format == FORMAT_WITH_STREAMS;
+            ObjectTable objects = format == FORMAT_WITH_OBJECTS ? objects(in) : null;
             long values = in.getLong();
             long hash = in.getLong();
             List<PrefixHash> kept = new ArrayList<>();
@@ -202,14 +215,22 @@ final class SnapshotCodec {
             for (int left = count(in, KEY_BYTES, limits.keysMax()); left > 0; left--) {
                 keys.add(new Remembered(digest(in), digest(in), in.getLong(), in.getInt(), in.getLong()));
             }
-            StreamTable streams = format == FORMAT_WITH_STREAMS ? streams(in, limits, rules) : null;
+            StreamTable streams = hasStreams ? streams(in, limits, rules) : null;
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }
-            return new Content(level, values, hash, kept, limits, sessions, keys, streams);
+            return new Content(level, objects, values, hash, kept, limits, sessions, keys, streams);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a snapshot that is too short", e);
         }
+    }
+
+    private static ObjectTable objects(ByteBuffer in) {
+        ObjectTable objects = new ObjectTable(in.getLong(), in.get() != 0);
+        for (int left = count(in, ObjectTable.OBJECT_BYTES, ObjectTable.OBJECTS_MAX); left > 0; left--) {
+            objects.changed(in.getLong(), in.getLong(), in.getLong());
+        }
+        return objects;
     }
 
     private static Session session(ByteBuffer in, int format) {

@@ -2,9 +2,11 @@ package io.synod.protocol.entry;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
+import io.synod.protocol.Mixing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,9 @@ public final class ObjectLayout {
      */
     private static final Bytes DELETION = Bytes.wrap(new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, 2, '#', 12});
 
+    /** The same bytes at the beginning of the notice that defines an object's first version. */
+    private static final Bytes DEFINITION = Bytes.wrap(new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, 2, '#', 2});
+
     private static final byte FORMAT = 3;
     private static final int VALUE_HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
     private static final int SHORTENED_CHARS = 20;
@@ -76,7 +81,129 @@ public final class ObjectLayout {
     /** The contents of an object's checkpoint: a snapshot, and the object's values that came after the snapshot. */
     public record Contents(byte[] snapshot, List<Value> later) {}
 
+    /** Gives the bytes of a checkpoint, which need not be in memory. */
+    @FunctionalInterface
+    public interface Source {
+        Bytes read(int position, int length);
+    }
+
+    /** Takes the values of a block that belong to objects. */
+    @FunctionalInterface
+    public interface ValueVisitor {
+
+        /**
+         * @param key the object's {@linkplain #keyOf key}
+         * @param offset how many values stand before this one in the block
+         */
+        void visit(long key, int offset, Bytes value);
+    }
+
+    /** Reads an object's checkpoint piece by piece. The snapshot begins at {@link #HEADER_BYTES}. */
+    public static final class Reader {
+
+        private final Source source;
+        private final int size;
+        private final int snapshotEnd;
+        private int position;
+
+        /** @throws IllegalArgumentException if the bytes are not such a checkpoint, or have a later format */
+        public Reader(Source source, int size) {
+            this.source = source;
+            this.size = size;
+            if (size < HEADER_BYTES || source.read(0, 1).at(0) != FORMAT) {
+                throw new IllegalArgumentException(
+                        "it is not a snapshot of an object, or a later version of this library wrote it");
+            }
+            pass(take(HEADER_BYTES).intAt(1));
+            snapshotEnd = position;
+        }
+
+        /** Returns the position after the snapshot. */
+        public int snapshotEnd() {
+            return snapshotEnd;
+        }
+
+        /**
+         * Returns the next of the values that follow the snapshot; null after the last.
+         *
+         * @throws IllegalArgumentException if the checkpoint is cut short
+         */
+        public @Nullable Value next() {
+            if (position == size) {
+                return null;
+            }
+            ByteBuffer head = take(VALUE_HEADER_BYTES).buffer();
+            return new Value(head.getLong(), head.getInt(), head.getLong(), take(head.getInt()));
+        }
+
+        private Bytes take(int length) {
+            pass(length);
+            return source.read(position - length, length);
+        }
+
+        private void pass(int length) {
+            if (length < 0 || length > size - position) {
+                throw new IllegalArgumentException("it is cut short");
+            }
+            position += length;
+        }
+    }
+
     private ObjectLayout() {}
+
+    /** Returns a hash of an object's name. Snapshots of the log's state hold these hashes. */
+    public static long keyOf(String name) {
+        return keyOf(Bytes.ofUtf8(name));
+    }
+
+    private static long keyOf(Bytes name) {
+        long key = name.length();
+        for (int i = 0; i < name.length(); i++) {
+            key = Mixing.mix(key + Byte.toUnsignedInt(name.at(i)));
+        }
+        return key;
+    }
+
+    /**
+     * Visits the values that belong to objects, and the {@link #confirmation}. Other values cost next to nothing.
+     *
+     * @param body values, each as a 32-bit length and its bytes
+     */
+    public static void visitValues(Bytes body, ValueVisitor visitor) {
+        for (int at = 0, offset = 0; at < body.length(); offset++) {
+            int length = body.intAt(at);
+            at += Integer.BYTES;
+            if (length > MARK.length() && body.intAt(at) == MARK.intAt(0)) {
+                Bytes value = body.slice(at, length);
+                Bytes name = nameIn(value);
+                if (name != null) {
+                    visitor.visit(keyOf(name), offset, value);
+                }
+            }
+            at += length;
+        }
+    }
+
+    /**
+     * Returns the value by which an operator confirms that every object from before protocol level 4 has a snapshot. It
+     * is a quiet value of the empty name, which no object can have.
+     */
+    public static Bytes confirmation() {
+        ByteBuffer value = ByteBuffer.allocate(MARK.length() + 1);
+        MARK.writeTo(value);
+        return Bytes.wrap(value.put((byte) QUIET).array());
+    }
+
+    /** Returns whether a value that belongs to an object may change its state. Most notices do not. */
+    public static boolean isChange(Bytes value) {
+        int start = afterSender(value);
+        return (value.at(MARK.length()) & QUIET) == 0 || value.length() >= start + DEFINITION.length()
+                && value.slice(start, DEFINITION.length()).equals(DEFINITION);
+    }
+
+    private static int afterSender(Bytes value) {
+        return MARK.length() + 1 + (value.at(MARK.length()) & QUIET - 1) + Long.BYTES;
+    }
 
     /**
      * Returns the bytes with which an object's values begin.
@@ -105,11 +232,17 @@ public final class ObjectLayout {
 
     /** Returns the name of the object that a value belongs to, or null if the value belongs to no object. */
     public static @Nullable String objectOf(Bytes value) {
-        if (value.length() <= MARK.length() || value.at(0) != MARK.at(0) || !isOfObject(value.buffer())) {
+        Bytes name = nameIn(value);
+        return name == null ? null : name.utf8();
+    }
+
+    private static @Nullable Bytes nameIn(Bytes value) {
+        if (value.length() <= MARK.length() || value.intAt(0) != MARK.intAt(0)
+                || value.intAt(Integer.BYTES) != MARK.intAt(Integer.BYTES)) {
             return null;
         }
         int length = value.at(MARK.length()) & QUIET - 1;
-        return value.length() > MARK.length() + length ? value.slice(MARK.length() + 1, length).utf8() : null;
+        return value.length() > MARK.length() + length ? value.slice(MARK.length() + 1, length) : null;
     }
 
     /** Returns the name of the snapshots of the object that a value belongs to; null if it belongs to no object. */
@@ -120,7 +253,7 @@ public final class ObjectLayout {
 
     /** Returns whether a value that belongs to an object deletes that object. */
     public static boolean isDeletion(Bytes value) {
-        int start = MARK.length() + 1 + (value.at(MARK.length()) & QUIET - 1) + Long.BYTES;
+        int start = afterSender(value);
         return value.length() == start + DELETION.length() && value.slice(start, DELETION.length()).equals(DELETION);
     }
 
@@ -146,8 +279,12 @@ public final class ObjectLayout {
 
     /** Returns a checkpoint that holds a snapshot; an empty snapshot says that the object was deleted. */
     public static byte[] checkpointOf(byte[] snapshot) {
-        return ByteBuffer.allocate(HEADER_BYTES + snapshot.length).put(FORMAT).putInt(snapshot.length).put(snapshot)
-                .array();
+        return ByteBuffer.allocate(HEADER_BYTES + snapshot.length).put(header(snapshot.length)).put(snapshot).array();
+    }
+
+    /** Returns the bytes that stand before a snapshot of this length in a checkpoint. */
+    public static byte[] header(int snapshotBytes) {
+        return ByteBuffer.allocate(HEADER_BYTES).put(FORMAT).putInt(snapshotBytes).array();
     }
 
     /**
@@ -171,30 +308,11 @@ public final class ObjectLayout {
      * @throws IllegalArgumentException if the bytes are not such a checkpoint, or have a later format
      */
     public static Contents read(byte[] checkpoint) {
-        ByteBuffer in = ByteBuffer.wrap(checkpoint);
-        if (checkpoint.length < HEADER_BYTES || in.get() != FORMAT) {
-            throw new IllegalArgumentException(
-                    "it is not a snapshot of an object, or a later version of this library wrote it");
-        }
-        byte[] snapshot = readBytes(in).toByteArray();
+        Reader reader = new Reader(Bytes.wrap(checkpoint)::slice, checkpoint.length);
         List<Value> later = new ArrayList<>();
-        while (in.hasRemaining()) {
-            require(in, VALUE_HEADER_BYTES);
-            later.add(new Value(in.getLong(), in.getInt(), in.getLong(), readBytes(in)));
+        for (Value value = reader.next(); value != null; value = reader.next()) {
+            later.add(value);
         }
-        return new Contents(snapshot, later);
-    }
-
-    private static Bytes readBytes(ByteBuffer in) {
-        int length = in.getInt();
-        require(in, length);
-        in.position(in.position() + length);
-        return Bytes.wrap(in.array(), in.arrayOffset() + in.position() - length, length);
-    }
-
-    private static void require(ByteBuffer in, int bytes) {
-        if (bytes < 0 || bytes > in.remaining()) {
-            throw new IllegalArgumentException("it is cut short");
-        }
+        return new Contents(Arrays.copyOfRange(checkpoint, HEADER_BYTES, reader.snapshotEnd), later);
     }
 }

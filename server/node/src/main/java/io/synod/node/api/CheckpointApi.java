@@ -141,7 +141,8 @@ public final class CheckpointApi {
                     "the checkpoint at instance 1000 is not as the request asks; its ETag is"
                             + " \"00000000000abc12-1767323045000\"",
                     PRECONDITION_FAILED)
-            .problem(429, "Another one is being stored", "another checkpoint is being stored", OVERLOADED)
+            .problem(429, "Another one of this name is being stored, or six of other names",
+                    "another checkpoint is being stored under this name", OVERLOADED)
             .problem(507, "The disk has no room for it",
                     "with this checkpoint less than paxos.learner.free-bytes-min would be left on the disk", NO_ROOM)
             .parameter(text(HEADER, "If-Match",

@@ -10,6 +10,7 @@ import static io.synod.protocol.RoleType.LEARNER;
 
 import io.synod.cluster.HttpRole;
 import io.synod.cluster.HttpStreamCalls;
+import io.synod.learner.ObjectHistory;
 import io.synod.learner.peer.PeerServer;
 import io.synod.node.http.Call;
 import io.synod.node.http.Parameter;
@@ -44,6 +45,12 @@ final class PeerApi {
                             request.text("name"), request.exchange())),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> request -> request.bytes(served.learner().states().newest())),
+            call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")
+                    .parameter(text(QUERY, "name", "The name of the object").required())
+                    .handledBy(served -> request -> {
+                        ObjectHistory history = served.learner().states().historyOf(request.text("name"));
+                        request.bytes(history == null ? new byte[0] : history.toBytes());
+                    }),
             call("GET", "/peer/values", "readBinaryPage", "A page of the log")
                     .parameter(text(QUERY, "from", "Where to begin"))
                     .parameter(integer(QUERY, "limit", "How many values at most"))

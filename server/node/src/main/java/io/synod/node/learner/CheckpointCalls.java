@@ -19,6 +19,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +38,9 @@ public final class CheckpointCalls {
 
     private static final int INSUFFICIENT_STORAGE = 507;
     private static final long CLOSE_SECONDS_MAX = 5;
+
+    /** Each upload occupies one of a service's 16 HTTP workers. */
+    private static final int WRITERS_MAX = 6;
 
     /**
      * A checkpoint as it is told.
@@ -72,7 +77,11 @@ public final class CheckpointCalls {
     private final DeliveredLog log;
     private final @Nullable CheckpointStore checkpoints;
     private final LearnerStore store;
-    private final Semaphore writing = new Semaphore(1);
+    private final Semaphore writing = new Semaphore(WRITERS_MAX);
+
+    /** Holds the names whose checkpoints are being stored. The preconditions of an upload rely on being alone. */
+    private final Set<String> written = ConcurrentHashMap.newKeySet();
+
     private final AtomicBoolean closed = new AtomicBoolean();
 
     public CheckpointCalls(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
@@ -120,8 +129,12 @@ public final class CheckpointCalls {
         if (closed.get()) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is stopping");
         }
+        if (!written.add(name)) {
+            throw ProblemException.overloaded("another checkpoint is being stored under this name");
+        }
         if (!writing.tryAcquire()) {
-            throw ProblemException.overloaded("another checkpoint is being stored");
+            written.remove(name);
+            throw ProblemException.overloaded(WRITERS_MAX + " other checkpoints are being stored");
         }
         try {
             target.requireKept(name, instance);
@@ -135,6 +148,7 @@ public final class CheckpointCalls {
                 case NO_ROOM -> new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, why);
             };
         } finally {
+            written.remove(name);
             writing.release();
         }
     }
@@ -157,10 +171,10 @@ public final class CheckpointCalls {
         }
     }
 
-    /** Waits for a checkpoint that is being stored, and takes no more: another node may open the directory next. */
+    /** Waits for the checkpoints that are being stored, and takes no more: another node may open the directory next. */
     void close() {
         try {
-            if (!closed.getAndSet(true) && !writing.tryAcquire(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+            if (!closed.getAndSet(true) && !writing.tryAcquire(WRITERS_MAX, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
                 Logger.of(CheckpointCalls.class).warn("A checkpoint is still being stored while the learner stops");
             }
         } catch (InterruptedException e) {

@@ -130,7 +130,7 @@ public final class LearnerPart implements RolePart {
         this.backups = new Backups(description.cluster().name(), description.id(), description.learnerDirectory(), log,
                 store, checkpoints);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
-        this.states = new LogStates(log, store, checkpoints);
+        this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, seals, membership);
         this.catchUp = new CatchUpClient(role, loop, () -> peers.get().all(), calls, checkpoints.store() != null, seals,
                 membership);

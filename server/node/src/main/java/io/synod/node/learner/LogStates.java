@@ -1,30 +1,39 @@
 package io.synod.node.learner;
 
+import io.synod.learner.Learner;
 import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.ObjectHistory;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.LoopUnavailableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Builds what the log amounts to at the last delivered instance. With it the library follows the log by itself.
- * Thread-safe.
+ * Tells what the log amounts to at the last delivered instance. With it the library follows the log by itself, and
+ * starts a replicated object without reading what cannot concern that object. Thread-safe.
  */
 public final class LogStates {
 
     private static final long WAIT_MILLIS = 2_000;
 
+    private final Learner role;
+    private final EventLoop loop;
     private final DeliveredLog log;
     private final PositionStates states;
     private final Semaphore building = new Semaphore(1);
 
-    LogStates(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+    LogStates(Learner role, EventLoop loop, DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+        this.role = role;
+        this.loop = loop;
         this.log = log;
         this.states = new PositionStates(log, store, checkpoints.store());
     }
@@ -43,6 +52,24 @@ public final class LogStates {
         ByteBuffer answer = ByteBuffer.allocate(2 * Long.BYTES + state.state().length());
         state.state().writeTo(answer.putLong(state.logId().value()).putLong(state.instance()));
         return answer.array();
+    }
+
+    /**
+     * Returns what the log's state knows about a replicated object; null below protocol level 4.
+     *
+     * @throws ProblemException if this learner cannot tell now
+     */
+    public @Nullable ObjectHistory historyOf(String object) {
+        if (log.isSuspect() || !log.logId().isKnown() || log.hasFormerName()) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "this learner delivers no log that can be followed");
+        }
+        try {
+            return loop.<@Nullable ObjectHistory>call((now, effects) -> role.logState().historyOf(object, role.logId()),
+                    TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS));
+        } catch (LoopUnavailableException e) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
     }
 
     private LearnerSnapshot build() throws IOException, InterruptedException {
