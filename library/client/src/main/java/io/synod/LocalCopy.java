@@ -120,7 +120,7 @@ public final class LocalCopy<T> {
         if (copy.storesFields() && ObjectMachine.isSnapshot(snapshot)) {
             machine.restore(snapshot, order);
         } else {
-            machine.restoreFormer(snapshot, order);
+            machine.restoreFormer(StateReader.shuffling(snapshot, order));
             String why = copy.storesFields() ? machine.whyNotFirst() : null;
             if (why != null) {
                 throw new IllegalArgumentException(why);

@@ -289,7 +289,7 @@ public final class Log<T> {
 
     /** Returns a reader that begins at the earliest value that is retained. */
     public LogReader<T> readAll() {
-        return new LogReader<>(LogFeed.at(learners, null, "earliest"), codec);
+        return new LogReader<>(LogFeed.at(learners, "earliest"), codec);
     }
 
     /**
@@ -302,7 +302,7 @@ public final class Log<T> {
         try {
             return read(Position.after(readPoints.askShared().join()));
         } catch (CompletionException ignored) {
-            return new LogReader<>(LogFeed.at(learners, null, "latest"), codec);
+            return new LogReader<>(LogFeed.at(learners, "latest"), codec);
         }
     }
 }

@@ -132,9 +132,9 @@ public final class Replicated<T> implements AutoCloseable {
      * whichever process calls them. The listener does not get the events of commands that this copy only replays, for
      * example after a restart.
      *
-     * <p>Listeners run one at a time, in the order of the log, on a thread of their own. They may call this replicated
-     * object. Listeners can miss events, for example when they are 100,000 events behind. {@link Synod#copyWarnings}
-     * then reports the missed events.
+     * <p>Listeners run one at a time, in the order of the log, on a thread of this library. They may call this
+     * replicated object. Listeners can miss events, for example when they are 100,000 events behind. {@link
+     * Synod#copyWarnings} then reports the missed events.
      *
      * @param type the class of the events that the listener gets; other events are left out
      */
@@ -177,8 +177,28 @@ public final class Replicated<T> implements AutoCloseable {
     }
 
     /**
+     * Has a snapshot of the object stored now, as {@code synod objects snapshot} does, and waits until a learner has
+     * it. Any running copy may take the snapshot, in this process or in another. The snapshot includes every command
+     * that completed before this call.
+     *
+     * @return the last {@linkplain Position#instance instance} that the snapshot includes
+     * @throws RefusedException if the learners have no disks, and so keep no snapshots
+     * @throws UnknownOutcomeException if no learner has the snapshot after 30 seconds, plus a second for each 5 MB of
+     *     the state. {@link Synod#copyWarnings} then says why a copy has stored none
+     * @throws SynodException if the cluster does not answer, or this copy has stopped
+     */
+    public long snapshot() {
+        try {
+            return object.snapshot();
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        }
+    }
+
+    /**
      * Returns how far this copy has applied the log. The result is the last {@linkplain Position#instance instance}
-     * whose commands have all run at this copy, or 0 if there is no such instance.
+     * whose commands have all run at this copy, or 0 if there is no such instance. While other values are
+     * appended and nobody calls this copy, the result may lag behind the log for a moment.
      */
     public long applied() {
         return object.applied();
@@ -191,6 +211,10 @@ public final class Replicated<T> implements AutoCloseable {
 
     boolean isClosed() {
         return object.isClosed();
+    }
+
+    ReplicatedObject<T> object() {
+        return object;
     }
 
     List<String> warnings() {

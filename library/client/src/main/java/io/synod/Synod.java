@@ -8,6 +8,7 @@ import io.synod.internal.append.Callbacks;
 import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
+import io.synod.internal.replicate.Copies;
 import io.synod.internal.replicate.ObjectCopy;
 import io.synod.internal.replicate.ReplicatedObject;
 import io.synod.runtime.Threads;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Synod implements AutoCloseable {
 
     /** A client node of this process, together with the objects that write and read the log through that node. */
-    private record OwnNode(Appender appender, LocalLog log) {}
+    private record OwnNode(Appender appender, LocalLog log, Copies copies) {}
 
     private final Attachment attachment;
     private final Learners learners;
@@ -130,7 +131,8 @@ public final class Synod implements AutoCloseable {
                     attachment.settings().get().withLocates(forApplication), learners::streamCalls, callbacks,
                     forApplication);
             learners.follow(appender.node().node()::memberships);
-            return new OwnNode(appender, LocalLog.of(appender.client(), appender.node(), learners));
+            LocalLog log = LocalLog.of(appender.client(), appender.node(), learners);
+            return new OwnNode(appender, log, new Copies(appender, log, learners, attachment.scratch()));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         } catch (Failure e) {
@@ -175,12 +177,12 @@ public final class Synod implements AutoCloseable {
         OwnNode node = commands();
         ObjectCopy<T> copy = Annotations.copyOf(type, object);
         Replicated<T> replicated = new Replicated<>(copy,
-                new ReplicatedObject<>(name, copy, node.appender(), node.log(), learners), node.appender()::callBack);
+                node.copies().start(name, copy), node.appender()::callBack);
         try {
             remember(replicated);
         } catch (RefusedException e) {
             // This connection was closed while the copy was being made, so nothing else would close the copy.
-            replicated.close();
+            node.copies().close(List.of(replicated.object()));
             throw e;
         }
         return replicated;
@@ -243,7 +245,12 @@ public final class Synod implements AutoCloseable {
                 return;
             }
             closed = true;
-            closing = new ArrayList<>(open);
+            closing = new ArrayList<>();
+            if (commands != null) {
+                Copies copies = commands.copies();
+                var objects = open.stream().map(Replicated::object).toList();
+                closing.add(() -> copies.close(objects));
+            }
             if (values != null) {
                 closing.add(values.appender());
             }

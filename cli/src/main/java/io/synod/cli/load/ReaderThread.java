@@ -60,7 +60,7 @@ public final class ReaderThread implements AutoCloseable {
     public ReaderThread(PeerAddress learner, ServiceCalls calls, String from, @Nullable SessionId only, Sink sink) {
         this.learner = learner;
         this.sink = sink;
-        this.feed = LogFeed.at(Learners.at(calls, List.of(learner)), null, from);
+        this.feed = LogFeed.at(Learners.at(calls, List.of(learner)), from);
         if (only != null) {
             feed.filter(only);
         }

@@ -45,7 +45,7 @@ final class LearnerFeed implements AutoCloseable {
         this.learner = learner;
         this.calls = calls;
         this.cluster = cluster;
-        this.feed = LogFeed.at(only(learner), null, from);
+        this.feed = LogFeed.at(only(learner), from);
         feed.filter(streams);
         membersWatch.start();
     }

@@ -46,7 +46,12 @@ import tools.jackson.databind.JsonNode;
                 "\"snapshot NAME\" makes a running copy of the object store a snapshot now. \"delete NAME --yes\" "
                         + "permanently deletes the object's state, and stops its copies.",
                 "\"skip NAME POSITION\" makes copies that start from now on skip the command at POSITION. Use it for a "
-                        + "command that stops the copies or never returns."
+                        + "command that stops the copies or never returns.",
+                "\"activate NAME\" makes a running copy with newer code activate its version, or names the process "
+                        + "that prevents the activation.",
+                "\"confirm --yes\" says that the list has every object that was used before protocol level 4. A log "
+                        + "that began below that level needs this once, if new objects are to start after retention "
+                        + "has dropped its beginning."
         })
 public final class ObjectsCommand implements Callable<Integer> {
 
@@ -56,7 +61,7 @@ public final class ObjectsCommand implements Callable<Integer> {
 
     /** What is done to an object. */
     enum Action {
-        LIST, SNAPSHOT, DELETE, SKIP
+        LIST, SNAPSHOT, DELETE, SKIP, ACTIVATE, CONFIRM
     }
 
     /** The newest checkpoint of an object. */
@@ -69,7 +74,7 @@ public final class ObjectsCommand implements Callable<Integer> {
     @Mixin
     private ClusterOption cluster = new ClusterOption();
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "list|snapshot|delete|skip",
+    @Parameters(index = "0", arity = "0..1", paramLabel = "list|snapshot|delete|skip|activate|confirm",
             description = "What to do. Default: list.")
     private Action action = Action.LIST;
 
@@ -80,18 +85,18 @@ public final class ObjectsCommand implements Callable<Integer> {
             description = "The position of the command to skip, such as 42:7. The application's log output names it.")
     private @Nullable String position;
 
-    @Option(names = "--yes", description = "Confirms a deletion.")
+    @Option(names = "--yes", description = "Confirms a deletion, or that the list is complete.")
     private boolean confirmed;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         requireArguments();
         ClusterFile file =
-                name == null ? cluster.read() : cluster.readForDatagrams(spec.commandLine().getErr());
+                action == Action.LIST ? cluster.read() : cluster.readForDatagrams(spec.commandLine().getErr());
         ServiceCalls calls = cluster.calls(file);
         PrintWriter out = spec.commandLine().getOut();
         String object = name;
-        if (object == null) {
+        if (action == Action.LIST) {
             print(list(cluster.roster(file), calls), out);
             return ExitStatus.OK.code();
         }
@@ -99,7 +104,10 @@ public final class ObjectsCommand implements Callable<Integer> {
         try (Callbacks callbacks = new Callbacks();
                 Appender appender = Appender.start(role -> ClientNode.of(file, role), file.clientSettings(),
                         learners::streamCalls, callbacks, false)) {
-            out.println(act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
+            out.println(object == null
+                    ? "from instance " + ObjectAdmin.confirm(appender, learners) + " on, an object without a snapshot"
+                            + " counts as new, unless the log has changed it since protocol level 4"
+                    : act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
             out.flush();
             return ExitStatus.OK.code();
         } catch (IllegalArgumentException e) {
@@ -108,7 +116,7 @@ public final class ObjectsCommand implements Callable<Integer> {
             throw new CommandFailure(
                     e instanceof Failure.Refused ? ExitStatus.REFUSED
                             : e instanceof Failure.OutcomeUnknown ? ExitStatus.UNKNOWN : ExitStatus.FAILED,
-                    String.valueOf(e.getMessage()), e);
+                    shown(String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -118,9 +126,14 @@ public final class ObjectsCommand implements Callable<Integer> {
 
     private void requireArguments() {
         String called = "objects " + action.name().toLowerCase(Locale.ROOT);
-        if ((name == null) != (action == Action.LIST) || (position == null) == (action == Action.SKIP)) {
+        boolean isOfAll = action == Action.LIST || action == Action.CONFIRM;
+        if ((name == null) != isOfAll || (position == null) == (action == Action.SKIP)) {
             throw new CommandFailure(ExitStatus.USAGE, called + " takes "
-                    + (action == Action.LIST ? "no name" : action == Action.SKIP ? "NAME and POSITION" : "one NAME"));
+                    + (isOfAll ? "no name" : action == Action.SKIP ? "NAME and POSITION" : "one NAME"));
+        }
+        if (action == Action.CONFIRM && !confirmed) {
+            throw new CommandFailure(ExitStatus.USAGE, called + " lets an object that 'synod objects' does not list"
+                    + " begin anew, even if it was used before protocol level 4; --yes confirms that");
         }
         if (action == Action.DELETE && !confirmed) {
             throw new CommandFailure(ExitStatus.USAGE,
@@ -131,6 +144,11 @@ public final class ObjectsCommand implements Callable<Integer> {
     private String act(ObjectAdmin object, String quoted) throws IOException, InterruptedException {
         if (action == Action.SNAPSHOT) {
             return quoted + " has a snapshot at instance " + object.snapshot(SNAPSHOT_MAX);
+        }
+        if (action == Action.ACTIVATE) {
+            ObjectAdmin.Activated active = object.activate();
+            return "version " + active.version() + " of " + quoted
+                    + (active.isNew() ? " is active now" : " was active already; no running copy has newer code");
         }
         if (action == Action.DELETE) {
             return quoted + " is deleted at instance " + object.delete()

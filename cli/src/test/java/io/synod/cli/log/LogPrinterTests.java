@@ -205,7 +205,7 @@ class LogPrinterTests {
                 Thread.currentThread().interrupt();
             }
         };
-        try (LogFeed feed = LogFeed.at(Learners.at(ServiceCalls.plain(), List.of(learner.address())), null, "1")) {
+        try (LogFeed feed = LogFeed.at(Learners.at(ServiceCalls.plain(), List.of(learner.address())), "1")) {
             assertThatThrownBy(() -> feed.read(TimeUnit.SECONDS.toNanos(20), interrupting))
                     .isInstanceOf(InterruptedException.class);
         } finally {

@@ -26,7 +26,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
                 LatencyBenchmark.class, OptionsBenchmark.class,
-                ConnectionsBenchmark.class, LibraryBenchmark.class, EmbeddedBenchmark.class, StreamsBenchmark.class,
+                ConnectionsBenchmark.class, LibraryBenchmark.class, EmbeddedBenchmark.class, SnapshotsBenchmark.class,
+                StreamsBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class,

@@ -6,6 +6,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
 import io.synod.internal.read.Learners;
 import io.synod.role.Role;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,10 +17,16 @@ import java.util.function.Supplier;
  * @param settings gives the settings of a client; it may throw {@link ConfigurationException}
  * @param nodes makes the node of a client, which does not run yet; it may throw the same
  * @param learners whom the library reads from
+ * @param scratch the directory for the temporary files of large snapshots
  * @param end lets go of what the attachment owns, once the library's nodes are closed
  */
 public record Attachment(Supplier<ClientSettings> settings, Function<Role, ClientNode> nodes, Learners learners,
-        Runnable end) {
+        Path scratch, Runnable end) {
+
+    /** Returns the JVM's directory for temporary files. */
+    public static Path temporaryDirectory() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
 
     /**
      * Returns the attachment to a cluster in other processes.
@@ -31,6 +38,7 @@ public record Attachment(Supplier<ClientSettings> settings, Function<Role, Clien
             Duration deadline = cluster.time("paxos.client.deadline");
             ClientSettings settings = cluster.clientSettings();
             return deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos());
-        }, role -> ClientNode.of(cluster, role), Learners.of(cluster, cluster.calls(null)), () -> {});
+        }, role -> ClientNode.of(cluster, role), Learners.of(cluster, cluster.calls(null)), temporaryDirectory(),
+                () -> {});
     }
 }

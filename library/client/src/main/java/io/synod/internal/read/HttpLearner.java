@@ -3,10 +3,13 @@ package io.synod.internal.read;
 import io.synod.cluster.HttpStreamCalls;
 import io.synod.cluster.ServiceCalls;
 import io.synod.internal.Failure;
+import io.synod.learner.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.submission.StreamCalls;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +34,7 @@ public final class HttpLearner implements LearnerCalls {
     private static final String LOG = "Synod-Log";
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
     private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
 
@@ -127,23 +132,49 @@ public final class HttpLearner implements LearnerCalls {
     }
 
     @Override
-    public Loaded loadSnapshot(String name, long instance) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer =
-                calls.client().send(request(name, "" + instance).GET().build(),
-                        HttpResponse.BodyHandlers.ofByteArray());
-        String log = answer.headers().firstValue(LOG).orElse("");
-        if (answer.statusCode() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
-            throw new IOException(address + " answers " + answer.statusCode() + " to the request for a snapshot");
+    public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
+        // Unlike the JDK's newer client, a connection limits each wait for more of the answer.
+        HttpURLConnection connection = calls.open(address, pathOf(name, "" + instance), ANSWER_MAX);
+        int status = connection.getResponseCode();
+        String log = Objects.requireNonNullElse(connection.getHeaderField(LOG), "");
+        if (status != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
+            connection.disconnect();
+            throw new IOException(address + " answers " + status + " to the request for a snapshot");
         }
-        return new Loaded(new LogId(Long.parseUnsignedLong(log, 16)), answer.body());
+        try (InputStream body = connection.getInputStream()) {
+            if (body.transferTo(into) < connection.getContentLengthLong()) {
+                throw new IOException(address + " has sent only a part of a snapshot");
+            }
+        }
+        return new LogId(Long.parseUnsignedLong(log, 16));
     }
 
     @Override
-    public void storeSnapshot(String name, LogId log, long instance, byte[] state)
+    public @Nullable ObjectHistory historyOf(String object) throws IOException {
+        ServiceCalls.Answer answer = calls.call(address, "/peer/object?name=" + encode(object), null, STATE_MAX);
+        // A learner of 0.3.0 does not have this call.
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.body().length == 0) {
+            return null;
+        }
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw answers(answer.status());
+        }
+        try {
+            return ObjectHistory.read(answer.body());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void storeSnapshot(String name, LogId log, long instance, Upload state)
             throws IOException, InterruptedException {
+        HttpRequest.BodyPublisher body = state.bytes() == 0 ? HttpRequest.BodyPublishers.noBody()
+                : HttpRequest.BodyPublishers.fromPublisher(HttpRequest.BodyPublishers.ofInputStream(state.source()),
+                        state.bytes());
         // The log is named in a header, because members of 0.3.0 refuse a parameter that they do not know.
-        HttpRequest request = request(name, "" + instance).header(LOG, log.toString())
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(state)).build();
+        HttpRequest request = request(name, "" + instance).header(LOG, log.toString()).PUT(body)
+                .timeout(ANSWER_MAX.plusSeconds(state.bytes() / UPLOADED_BYTES_A_SECOND_MIN)).build();
         HttpResponse<byte[]> answer = calls.client().send(request, HttpResponse.BodyHandlers.ofByteArray());
         int status = answer.statusCode();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
@@ -158,7 +189,11 @@ public final class HttpLearner implements LearnerCalls {
     }
 
     private URI uri(String name, String which) {
-        return URI.create(calls.scheme() + "://" + address + "/api/checkpoints/" + which + "?name=" + encode(name));
+        return URI.create(calls.scheme() + "://" + address + pathOf(name, which));
+    }
+
+    private static String pathOf(String name, String which) {
+        return "/api/checkpoints/" + which + "?name=" + encode(name);
     }
 
     private HttpRequest.Builder request(String name, String which) throws IOException {

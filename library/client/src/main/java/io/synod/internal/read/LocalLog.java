@@ -8,12 +8,15 @@ import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStarted;
 import io.synod.learner.LearnerStopped;
 import io.synod.learner.LogState;
+import io.synod.learner.ReadPoint;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Output;
 import io.synod.runtime.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -35,6 +38,10 @@ public final class LocalLog {
     private final Learners learners;
     private final ReadPointQuestions readPoints;
     private volatile long heardNanos;
+    private volatile long run;
+
+    /** Is true while a reader may not know how far the log is. */
+    private volatile boolean hasProgress;
 
     // Only the loop's thread uses these three.
     private final LocalDelivery delivery = new LocalDelivery();
@@ -62,9 +69,20 @@ public final class LocalLog {
         return readPoints;
     }
 
-    /** Returns a new reader, which soon either begins or ends. */
-    LocalReader join() {
-        LocalReader reader = new LocalReader(loop::runOrWake);
+    /** Asks acceptors how far the log is, and has the readers of an object told when this log is that far. */
+    public CompletableFuture<ReadPoint> askPointFor(String object) {
+        long key = ObjectLayout.keyOf(object);
+        return readPoints.ask(point -> delivery.await(key, point.instance()));
+    }
+
+    /** Returns a number that is another each time that the local log begins; 0 while it delivers nothing. */
+    long run() {
+        return run;
+    }
+
+    /** Returns a new reader of an object's values, which soon either begins or ends. */
+    LocalReader join(String object) {
+        LocalReader reader = new LocalReader(ObjectLayout.keyOf(object), loop::runOrWake);
         if (!loop.execute((now, effects) -> join(reader))) {
             reader.end();
         }
@@ -97,7 +115,7 @@ public final class LocalLog {
         attempts++;
         long attempt = attempts;
         LogId log = client.logId();
-        Thread.ofVirtual().name("synod-log-state").start(() -> {
+        Thread.ofPlatform().daemon().name("synod-log-state").start(() -> {
             LogState state = isHeard() ? load(log, next - 1) : null;
             var unused = loop.execute((now, effects) -> begin(attempt, log, state));
         });
@@ -120,7 +138,9 @@ public final class LocalLog {
         if (state == null) {
             end();
         } else {
+            run = attempt;
             delivery.begin(log, state);
+            hasProgress = true;
         }
     }
 
@@ -166,6 +186,7 @@ public final class LocalLog {
                 heardNanos = System.nanoTime();
                 if (begun) {
                     delivery.accept(decided);
+                    hasProgress = true;
                     if (!delivery.hasReaders()) {
                         end();
                     }
@@ -180,17 +201,21 @@ public final class LocalLog {
     /** Sends the readers back to the learners. The loop's thread calls it, also when the loop has ended. */
     private void end() {
         begun = false;
+        run = 0;
         client.follow(false);
         delivery.end();
     }
 
     /**
-     * Asks acceptors whether they still reach the node, if nothing was decided for long. A reader calls it when nothing
-     * came, because a node that is cut off must not hold up its readers.
+     * Tells readers how far the log is. If nothing was decided for long, it asks acceptors whether they still reach the
+     * node, because a node that is cut off must not hold up its readers. It must be called many times a second.
      */
-    void requireHeard() {
+    public void tick() {
+        if (hasProgress) {
+            var unused = loop.execute((loopNanos, effects) -> hasProgress = delivery.showProgress());
+        }
         long now = System.nanoTime();
-        if (now - heardNanos > QUIET_NANOS_MAX) {
+        if (run != 0 && now - heardNanos > QUIET_NANOS_MAX) {
             heardNanos = now;
             var unused = readPoints.ask().whenComplete((point, failure) -> {
                 if (failure != null) {

@@ -1,56 +1,78 @@
 package io.synod.internal.read;
 
-import io.synod.learner.Run;
 import io.synod.protocol.LogId;
 import io.synod.runtime.SideTask;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the instances that are delivered in this process to one reader. One thread adds, and one thread reads. While
- * the reader waits, the adding thread may read in its place, which saves waking the reader.
+ * Carries the values of one object that are delivered in this process to one reader. One thread adds, and one thread at
+ * a time reads. A reader that has read everything rests without a thread. The adding thread may then read in its place,
+ * which saves waking another thread.
  */
 final class LocalReader implements SideTask {
 
     private static final long UNREAD_BYTES_MAX = 32L << 20;
+    private static final int PART_BYTES = 128;
+    private static final int VALUE_BYTES = 48;
+
+    /** A value of the object, with its index in its instance. */
+    @SuppressWarnings("ArrayRecordComponent") // nobody else has the array
+    record Value(int index, byte[] bytes) {}
 
     /**
-     * The values that one instance delivers.
+     * The object's values of one instance, which may be none. The instances since the part before have no such values.
      *
      * @param stamp the log's time, 0 for none, or {@code LogEntry.Timestamp.UNKNOWN}
-     * @param bytes how much memory the part counts
+     * @param logBytes by how many bytes the log has grown since the part before
      */
-    record Part(long instance, List<Run> runs, long stamp, int bytes) {
+    record Part(long instance, List<Value> values, long stamp, long logBytes) {
 
         /** Returns whether the local log ends here. The reader continues at a learner then. */
         boolean isEnd() {
             return instance == 0;
         }
+
+        private long heapBytes() {
+            long bytes = PART_BYTES;
+            for (int i = 0; i < values.size(); i++) {
+                bytes += VALUE_BYTES + values.get(i).bytes.length;
+            }
+            return bytes;
+        }
     }
 
     private static final Part END = new Part(0, List.of(), 0, 0);
 
+    private final long key;
     private final ConcurrentLinkedQueue<Part> parts = new ConcurrentLinkedQueue<>();
     private final Consumer<SideTask> starter;
     /** Guards the next two fields, and is held while the adding thread reads in the reader's place. */
     private final ReentrantLock lent = new ReentrantLock();
     private @Nullable Predicate<Part> inPlace;
     private @Nullable Throwable failure;
-    private volatile @Nullable Thread waiting;
+    private volatile @Nullable Runnable resume;
     private final AtomicLong unreadBytes = new AtomicLong();
     private volatile LogId log = LogId.UNKNOWN;
     private volatile long first = Long.MAX_VALUE;
     private volatile boolean ended;
 
-    /** @param starter runs this task or wakes the reader, whenever a part was added */
-    LocalReader(Consumer<SideTask> starter) {
+    /**
+     * @param key the key of the object's name
+     * @param starter runs this task or wakes the reader, whenever a part was added
+     */
+    LocalReader(long key, Consumer<SideTask> starter) {
+        this.key = key;
         this.starter = starter;
+    }
+
+    long key() {
+        return key;
     }
 
     /** Says which log is added, and from which instance on. */
@@ -63,7 +85,7 @@ final class LocalReader implements SideTask {
     boolean add(Part part) {
         parts.add(part);
         starter.accept(this);
-        return unreadBytes.addAndGet(part.bytes()) <= UNREAD_BYTES_MAX;
+        return unreadBytes.addAndGet(part.heapBytes()) <= UNREAD_BYTES_MAX;
     }
 
     void end() {
@@ -88,26 +110,25 @@ final class LocalReader implements SideTask {
     }
 
     /**
-     * Waits for the next instance. Returns null if there is none, which may happen before the time is over.
+     * Lets the reader rest until {@link #reclaim}, unless a part waits. Returns whether the reader rests.
      *
-     * @param meanwhile is offered instances on another thread during this call, and returns whether it took each. This
-     *     method throws what it throws
+     * @param meanwhile is offered parts on another thread, and returns whether it took each
+     * @param wake runs when the reader must go on by itself. It may run several times, and must not wait
      */
-    @Nullable
-    Part take(long nanos, Predicate<Part> meanwhile) throws InterruptedException {
+    boolean rest(Predicate<Part> meanwhile, Runnable wake) {
+        resume = wake;
+        lend(meanwhile);
         if (parts.isEmpty()) {
-            waiting = Thread.currentThread();
-            lend(meanwhile);
-            if (parts.isEmpty()) {
-                LockSupport.parkNanos(this, nanos);
-            }
-            waiting = null;
-            lend(null);
+            return true;
         }
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        return poll();
+        reclaim();
+        return false;
+    }
+
+    /** Ends a rest, and throws what was thrown while another thread read in the reader's place. */
+    void reclaim() {
+        resume = null;
+        lend(null);
     }
 
     private void lend(@Nullable Predicate<Part> reader) {
@@ -150,18 +171,18 @@ final class LocalReader implements SideTask {
 
     @Override
     public void wake() {
-        LockSupport.unpark(waiting);
+        Runnable resting = resume;
+        if (resting != null) {
+            resting.run();
+        }
     }
 
-    /** Returns the next instance; null if there is none yet. */
+    /** Returns the next part; null if there is none yet. */
     @Nullable
     Part poll() {
-        return read(parts.poll());
-    }
-
-    private @Nullable Part read(@Nullable Part part) {
+        Part part = parts.poll();
         if (part != null) {
-            unreadBytes.addAndGet(-part.bytes());
+            unreadBytes.addAndGet(-part.heapBytes());
         }
         return part;
     }

@@ -19,18 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the delivered log from a position on, from whichever learner has it. When a learner goes away, the feed asks
- * the next learner for what follows. Once the feed has caught up, it reads from this process's own client node, if it
- * was given one. One thread reads.
+ * the next learner for what follows. One thread reads.
  */
 public final class LogFeed implements AutoCloseable {
 
     private static final byte VALUES = 1;
     private static final byte TIMED_VALUES = 2;
-    private static final int INSTANCES_A_READ = 256;
-    private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    /** Takes the values in their order during a {@link #read}, on the reading thread or on the client's loop. */
+    /** Takes the values in their order during a {@link #read}. */
     public interface Consumer {
 
         /** Takes a value. Its buffer is valid only during this call. */
@@ -83,7 +79,6 @@ public final class LogFeed implements AutoCloseable {
     private final Learners learners;
     private final Failover<LearnerCalls> failover;
     private final String start;
-    private final @Nullable LocalLog local;
     private @Nullable SessionId onlySession;
     private List<String> streams = List.of();
     private LogId log;
@@ -92,27 +87,14 @@ public final class LogFeed implements AutoCloseable {
     private int index;
     /** Is true if the learner had sent all that it had. */
     private boolean isCurrent;
-    private volatile @Nullable LocalReader reader;
-    private long joinNanos = System.nanoTime();
-    private long joinWaitNanos = JOIN_NANOS_MIN;
     private volatile LearnerCalls.@Nullable Subscription connection;
     private volatile boolean closed;
 
-    private LogFeed(Learners learners, @Nullable LocalLog local, LogId log, String from) {
+    private LogFeed(Learners learners, LogId log, String from) {
         this.learners = learners;
-        this.local = local;
         this.log = log;
         this.start = from;
         this.failover = new Failover<>(learners.any());
-    }
-
-    /**
-     * Makes a feed that begins at a position of a log. It connects at the first read.
-     *
-     * @param local the log of this process's client node; null to read from learners only
-     */
-    public static LogFeed at(Learners learners, @Nullable LocalLog local, LogId log, long instance, int index) {
-        return new LogFeed(learners, local, log, instance + ":" + index);
     }
 
     /**
@@ -120,28 +102,23 @@ public final class LogFeed implements AutoCloseable {
      *
      * @param from {@code earliest}, {@code latest}, an instance, or an instance and an index as {@code 42:7}
      */
-    public static LogFeed at(Learners learners, @Nullable LocalLog local, String from) {
-        return new LogFeed(learners, local, LogId.UNKNOWN, from);
+    public static LogFeed at(Learners learners, String from) {
+        return new LogFeed(learners, LogId.UNKNOWN, from);
     }
 
-    /**
-     * Has learners send only the values of one session. Call it before the first read, on a feed without a local log.
-     */
+    /** Has learners send only the values of one session. Call it before the first read. */
     public void filter(SessionId session) {
         onlySession = session;
     }
 
-    /**
-     * Has learners send only the values of some streams and prefixes; none for all. Call it before the first read, on a
-     * feed without a local log.
-     */
+    /** Has learners send only the values of some streams and prefixes; none for all. Call it before the first read. */
     public void filter(List<String> names) {
         streams = names;
     }
 
     /** Makes a feed of a log, which may be unknown, that begins where {@code from} says. That may also be a time. */
     public static LogFeed inLog(Learners learners, LogId log, String from) {
-        return new LogFeed(learners, null, log, from);
+        return new LogFeed(learners, log, from);
     }
 
     /** {@linkplain Failover#prefer Prefers} a learner of the client's log. Call it before the first read. */
@@ -178,12 +155,6 @@ public final class LogFeed implements AutoCloseable {
      * @throws Failure if a learner refuses to be read
      */
     public boolean read(long nanos, Consumer consumer) throws InterruptedException {
-        LocalReader near = local == null ? null : joined(local);
-        if (near != null && local != null) {
-            disconnect();
-            failover.onCaughtUp();
-            return read(local, near, nanos, consumer);
-        }
         LearnerCalls.Subscription open = connection;
         if (open == null) {
             open = connect(nanos, consumer);
@@ -230,82 +201,18 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** Returns the reader of the local log; null while the local log does not have what follows. */
-    private @Nullable LocalReader joined(LocalLog from) {
-        LocalReader joined = reader;
-        if (joined == null) {
-            if (isCurrent && System.nanoTime() - joinNanos >= 0) {
-                reader = from.join();
-                joinNanos = System.nanoTime() + joinWaitNanos;
-                joinWaitNanos = Math.min(JOIN_NANOS_MAX, 2 * joinWaitNanos);
-            }
-        } else if (joined.has(instance)) {
-            if (joined.log().equals(log)) {
-                return joined;
-            }
-            // Only a learner knows whether the position is good in another log.
-            from.leave(joined);
-            reader = null;
-        } else if (joined.isEnded()) {
-            reader = null;
-        }
-        return null;
+    /** Returns whether the learner had sent all that it had. */
+    boolean isCurrent() {
+        return isCurrent;
     }
 
-    private boolean read(LocalLog from, LocalReader near, long nanos, Consumer consumer) throws InterruptedException {
-        LocalReader.Part part = near.take(nanos, next -> giveIfNext(next, consumer));
-        if (part == null) {
-            from.requireHeard();
-            return false;
-        }
-        for (int left = INSTANCES_A_READ; part != null && left > 0; left--) {
-            if (part.isEnd() || part.instance() > instance) {
-                // A learner has what follows.
-                from.leave(near);
-                reader = null;
-                isCurrent = false;
-                break;
-            }
-            if (part.instance() == instance) {
-                give(part, consumer);
-            }
-            joinWaitNanos = JOIN_NANOS_MIN;
-            part = left == 1 ? null : near.poll();
-        }
-        consumer.complete(instance);
-        return true;
-    }
-
-    private boolean giveIfNext(LocalReader.Part part, Consumer consumer) {
-        if (closed || part.instance() != instance) {
-            return false;
-        }
-        give(part, consumer);
-        joinWaitNanos = JOIN_NANOS_MIN;
-        consumer.complete(instance);
-        return true;
-    }
-
-    private void give(LocalReader.Part part, Consumer consumer) {
-        consumer.log(log);
-        consumer.stamp(part.stamp());
-        int next = 0;
-        for (Run run : part.runs()) {
-            ByteBuffer values = ByteBuffer.wrap(run.body().toByteArray());
-            for (int i = 0; i < run.count(); i++) {
-                if (next >= index) {
-                    if (i == 0 || next == index) {
-                        consumer.origin(run.session(), run.firstNumber() + i);
-                    }
-                    giveNext(instance, next, values, consumer);
-                } else {
-                    values.position(values.getInt() + values.position());
-                }
-                next++;
-            }
-        }
-        instance++;
-        index = 0;
+    /** Says that the reader has got the log up to a position by other means, and needs no learner for now. */
+    void continueElsewhere(Place next) {
+        disconnect();
+        failover.onCaughtUp();
+        instance = next.instance();
+        index = next.index();
+        isCurrent = false;
     }
 
     private LearnerCalls.@Nullable Subscription connect(long nanos, Consumer consumer) throws InterruptedException {
@@ -415,7 +322,7 @@ public final class LogFeed implements AutoCloseable {
                         : 0;
     }
 
-    private void disconnect() {
+    void disconnect() {
         LearnerCalls.Subscription open = connection;
         connection = null;
         if (open != null) {
@@ -430,10 +337,6 @@ public final class LogFeed implements AutoCloseable {
         LearnerCalls.Subscription open = connection;
         if (open != null) {
             open.close();
-        }
-        LocalReader joined = reader;
-        if (local != null && joined != null) {
-            local.leave(joined);
         }
     }
 }

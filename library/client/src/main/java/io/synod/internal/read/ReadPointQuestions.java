@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks acceptors how far the log is, through a client node. Thread-safe. */
@@ -42,7 +43,12 @@ public final class ReadPointQuestions {
      * completed on the loop's thread, which must not wait. It fails with a {@link Failure} if too few acceptors answer.
      */
     public CompletableFuture<ReadPoint> ask() {
-        return ask(1);
+        return ask(1, point -> {});
+    }
+
+    /** As {@link #ask}, and gives the answer to some code on the loop's thread too. */
+    CompletableFuture<ReadPoint> ask(Consumer<ReadPoint> onLoop) {
+        return ask(1, onLoop);
     }
 
     /** As {@link #ask}, but all threads that ask at a time share one question. */
@@ -55,20 +61,22 @@ public final class ReadPointQuestions {
         return newest;
     }
 
-    private CompletableFuture<ReadPoint> ask(int attempt) {
+    private CompletableFuture<ReadPoint> ask(int attempt, Consumer<ReadPoint> onLoop) {
         CompletableFuture<ReadPoint> point = timeouts.limit(new CompletableFuture<>());
+        // The code is attached before the question exists, or it might run on this thread.
+        var unused = point.thenAccept(onLoop);
         boolean taken = loop.execute((nowNanos, effects) -> waiting
                 .computeIfAbsent(client.askReadPoint(nowNanos), question -> new ArrayList<>()).add(point));
         if (!taken) {
             point.completeExceptionally(
                     new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed"));
         }
-        return point.exceptionallyCompose(failure -> askAgain(attempt, failure));
+        return point.exceptionallyCompose(failure -> askAgain(attempt, onLoop, failure));
     }
 
-    private CompletableFuture<ReadPoint> askAgain(int attempt, Throwable failure) {
+    private CompletableFuture<ReadPoint> askAgain(int attempt, Consumer<ReadPoint> onLoop, Throwable failure) {
         if (failure instanceof TimeoutException && attempt < ATTEMPTS) {
-            return ask(attempt + 1);
+            return ask(attempt + 1, onLoop);
         }
         return CompletableFuture.failedFuture(failure instanceof TimeoutException
                 ? new Failure("too few acceptors have reported where the log ends", failure)

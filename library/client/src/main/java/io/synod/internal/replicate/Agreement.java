@@ -1,5 +1,6 @@
 package io.synod.internal.replicate;
 
+import io.synod.internal.state.Fingerprint;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares this copy's digests with those of the other copies, and says while this copy may differ. Of two digests, the
  * one that more copies have is right. If as many have each, the one after fewer exceptions is right, because what goes
- * wrong in one process usually throws there.
+ * wrong in one process usually throws there. Of a large state only some copies report a hash. If those hashes differ,
+ * no majority is known, and the check is disputed.
  */
 @Deterministic
 final class Agreement {
@@ -43,8 +45,9 @@ final class Agreement {
      *
      * @param right the instances at which this copy was found right, in their order
      * @param wrongAt the instance at which this copy was found wrong; 0 if at none
+     * @param disputedAt the instance of a check that must be repeated with the state of all copies; 0 for none
      */
-    record Verdict(List<Long> right, long wrongAt) {}
+    record Verdict(List<Long> right, long wrongAt, long disputedAt) {}
 
     /** The copies that have one digest. */
     private record Party(long hash, int copies, long throwCount, long firstCaller) {}
@@ -74,6 +77,17 @@ final class Agreement {
             others.add(caller);
             lastHeard = caller;
         }
+    }
+
+    /** Returns whether another copy is known to run. */
+    boolean hasOthers() {
+        return !others.isEmpty();
+    }
+
+    /** Returns whether an instance picks this copy among all but one. Copies that know the same copies pick one. */
+    boolean picks(long instance, long apart) {
+        List<Long> rest = others.stream().filter(other -> other != apart).toList();
+        return instance % (rest.size() + 1) == rest.stream().filter(other -> other < self).count();
     }
 
     /** Says that a copy takes no part in checks any more. */
@@ -140,11 +154,15 @@ final class Agreement {
         }
         check.reports.put(caller, report);
         check.awaited.remove(caller);
-        Long own = Objects.requireNonNull(check.reports.get(self)).hash();
-        if (own != null && report.hash() != null && !own.equals(report.hash())) {
+        Notice.Report own = Objects.requireNonNull(check.reports.get(self));
+        if (differ(own.hash(), report.hash()) || differ(own.stateHash(), report.stateHash())) {
             check.isOpen = true;
             doubted = Math.max(doubted, report.instance());
         }
+    }
+
+    private static boolean differ(@Nullable Long one, @Nullable Long other) {
+        return one != null && other != null && !one.equals(other);
     }
 
     /** Ends the checks that are complete or overdue. */
@@ -160,21 +178,38 @@ final class Agreement {
             }
             check.isOpen = false;
             List.copyOf(check.awaited).forEach(this::left);
-            if (isWrong(check)) {
-                return new Verdict(right, entry.getKey());
+            boolean withState = check.reports.values().stream()
+                    .allMatch(report -> report.hash() == null || report.stateHash() != null);
+            if (isWrong(check, withState)) {
+                return new Verdict(right, entry.getKey(), 0);
+            }
+            if (!withState && isDisputed(check)) {
+                return new Verdict(right, 0, entry.getKey());
             }
             right.add(entry.getKey());
         }
         if (!right.isEmpty() && doubted <= right.getLast()) {
             doubted = 0;
         }
-        return new Verdict(right, 0);
+        return new Verdict(right, 0, 0);
     }
 
-    private boolean isWrong(Check check) {
+    private boolean isDisputed(Check check) {
+        Notice.Report own = Objects.requireNonNull(check.reports.get(self));
+        return check.reports.values().stream()
+                .anyMatch(report -> !differ(own.hash(), report.hash()) && differ(own.stateHash(), report.stateHash()));
+    }
+
+    private static @Nullable Long digestOf(Notice.Report report, boolean withState) {
+        Long hash = report.hash();
+        Long ofState = report.stateHash();
+        return hash == null || ofState == null || !withState ? hash : Long.valueOf(Fingerprint.next(hash, ofState));
+    }
+
+    private boolean isWrong(Check check, boolean withState) {
         Map<Long, Party> parties = new TreeMap<>();
         check.reports.forEach((caller, report) -> {
-            Long hash = report.hash();
+            Long hash = digestOf(report, withState);
             if (hash != null) {
                 parties.merge(hash, new Party(hash, 1, report.throwCount(), caller),
                         (one, other) -> new Party(hash, one.copies + 1,
@@ -182,7 +217,7 @@ final class Agreement {
                                 Math.min(one.firstCaller, other.firstCaller)));
             }
         });
-        Long own = Objects.requireNonNull(check.reports.get(self)).hash();
+        Long own = digestOf(Objects.requireNonNull(check.reports.get(self)), withState);
         return own != null && Collections.min(parties.values(), RIGHT_FIRST).hash != own;
     }
 

@@ -24,6 +24,11 @@ record BoundVersion(Schema schema, Map<String, Operation> commands, ObjectState.
         return removals.isEmpty();
     }
 
+    /** Returns whether the code has added something to a record or class within the state. */
+    boolean lacksNestedParts() {
+        return fields != null && fields.lacksNestedParts();
+    }
+
     /** Returns why code of a version number cannot run while this version is active; null if it can. */
     @Nullable
     String whyNotRunBy(int number) {

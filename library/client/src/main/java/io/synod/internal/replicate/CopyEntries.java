@@ -1,6 +1,7 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
+import io.synod.internal.state.Spool;
 import io.synod.internal.state.StateReader;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;
@@ -42,6 +43,7 @@ final class CopyEntries implements ObjectMachine.Observer {
     private final Checks checks;
     private final KnownEnd end = new KnownEnd();
     private final Rollout rollout;
+    private final RolloutNotices versions;
     private final StateAudit audit;
 
     /**
@@ -78,10 +80,11 @@ final class CopyEntries implements ObjectMachine.Observer {
     CopyEntries(CopyParts parts, ObjectCopy<?> copy, RandomGenerator random) {
         this.parts = parts;
         this.layout = new MachineEntry(parts.name());
-        this.machine = new ObjectMachine<>(copy, this);
+        this.machine = new ObjectMachine<>(copy, this, parts.access()::newSpool);
         this.schedule = parts.schedule();
         this.checks = new Checks(parts, machine, random);
         this.rollout = parts.rollout();
+        this.versions = new RolloutNotices(parts, machine);
         this.audit = new StateAudit(machine, parts);
         this.errorNanos = parts.nowNanos();
         this.reading = new Reading(0, errorNanos, false);
@@ -261,6 +264,13 @@ final class CopyEntries implements ObjectMachine.Observer {
             throw new Failure("at " + position() + " " + e.getMessage() + ". " + howToSkip(), e);
         } catch (Failure e) {
             throw new Failure("at " + position() + " " + e.getMessage(), e);
+        } catch (OutOfMemoryError e) {
+            throw new Failure("the heap ran out during the entry at " + position() + ", which need not be the cause: "
+                    + e + ". Restart the application with a larger heap. If every copy then stops at this very entry,"
+                    + " it is the cause. " + howToSkip(), e);
+        } catch (Spool.FileException e) {
+            throw new Failure("at " + position() + " " + e.getMessage() + ". Make room, and restart the application",
+                    e);
         } catch (RuntimeException | Error e) {
             throw new Failure("the entry at " + position() + " has failed with " + e + ". " + howToSkip(), e);
         }
@@ -269,6 +279,7 @@ final class CopyEntries implements ObjectMachine.Observer {
 
     /** Changes the state for the present entry. */
     private void write(Runnable change) {
+        schedule.changed(instance);
         long present = ++step;
         isChanging = true;
         try {
@@ -311,6 +322,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         if (!isOwn) {
             return;
         }
+        checks.onCall();
         String unstorable = audit.report();
         if (wrongAt != 0) {
             parts.emit(new CopyEffect.Fail(number, new Failure.OutcomeUnknown(
@@ -345,13 +357,14 @@ final class CopyEntries implements ObjectMachine.Observer {
             }
             case Notice.Tick unused -> tick();
             case Notice.Deletion unused -> delete(caller);
-            case Notice.Proposal(Schema schema) -> proposal(caller, schema);
-            case Notice.Objection(long proposer) -> {
-                if (proposer == parts.caller()) {
-                    rollout.onObjection(instance, parts.nowNanos());
-                }
+            case Notice.Proposal(Schema schema) -> unlessReplay(() -> versions.onProposal(caller, schema));
+            case Notice.Objection objection -> versions.onObjection(objection, instance);
+            case Notice.ActivationRequest unused -> {
+                parts.agreement().left(caller);
+                unlessReplay(() -> versions.onRequest(caller));
             }
-            case Notice.Check check -> check(check, isOwn);
+            case Notice.ActivationAnswer answer -> unlessReplay(() -> versions.onAnswer(answer, isOwn));
+            case Notice.Check check -> check(caller, check);
             case Notice.Report report -> {
                 if (isOwn) {
                     parts.agreement().reported(report.instance(), parts.nowNanos());
@@ -361,10 +374,9 @@ final class CopyEntries implements ObjectMachine.Observer {
             }
             case Notice.SnapshotRequest unused -> {
                 parts.agreement().left(caller);
-                if (!isReplay() && !isOwn) {
-                    schedule.require();
-                }
+                snapshotWanted(isOwn);
             }
+            case Notice.SnapshotOffer unused -> snapshotWanted(isOwn);
             case Notice.Farewell unused -> parts.agreement().left(caller);
         }
         wake();
@@ -436,17 +448,23 @@ final class CopyEntries implements ObjectMachine.Observer {
         write(machine::delete);
     }
 
-    private void proposal(long caller, Schema schema) {
-        if (caller != parts.caller() && !isReplay() && !machine.canRun(schema)) {
-            parts.submit(new Notice.Objection(caller));
+    private void unlessReplay(Runnable reaction) {
+        if (!isReplay()) {
+            reaction.run();
         }
     }
 
-    private void check(Notice.Check check, boolean isOwn) {
+    private void snapshotWanted(boolean isOwn) {
+        if (!isReplay() && !isOwn) {
+            checks.onSnapshotWanted();
+        }
+    }
+
+    private void check(long caller, Notice.Check check) {
         if (!isReplay() && wrongAt == 0) {
-            checks.onCheck(check, isOwn);
-            if (check.storesSnapshot() && !isOwn) {
-                schedule.takenElsewhere();
+            checks.onCheck(caller, check);
+            if (check.storesSnapshot() && caller != parts.caller()) {
+                checks.onTakenBy(caller, instance);
             }
         }
     }

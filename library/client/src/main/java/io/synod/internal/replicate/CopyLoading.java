@@ -1,6 +1,8 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
+import io.synod.internal.state.Spool;
+import io.synod.internal.state.StateReader;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Deterministic;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 final class CopyLoading {
 
-    private static final long PRESENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long PRESENT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** A copy that cannot load its state says so after this time, and goes on trying. */
@@ -114,11 +116,11 @@ final class CopyLoading {
         parts.schedule().onDiskless(found.areDiskless());
         SnapshotStore.Snapshot newest = found.snapshot();
         boolean isWrong = entries.wrongAt() != 0;
-        if (hasRun && !isWrong && (newest == null || newest.instance() <= entries.applied())) {
+        if (hasRun && !isWrong && found.through() <= entries.applied()) {
             // Commands have run here, and after an older snapshot they would run again.
             return onNotFound("the learner that has the newest snapshot does not answer");
         }
-        LogId log = newest == null ? LogId.UNKNOWN : newest.log();
+        LogId log = found.log();
         stopFor(continuity.onLoading(log));
         entries.beginLoading(log, found.skips());
         if (hasRun) {
@@ -129,13 +131,16 @@ final class CopyLoading {
             restore(newest);
             restored = newest.instance();
             parts.emit(new CopyEffect.FailThrough(newest.instance(), missed()));
-            entries.reach(newest.log(), newest.instance());
         } else if (hasRun) {
             parts.access().run(true, entries.machine()::reset);
         }
+        if (found.through() != 0) {
+            entries.reach(log, found.through());
+        }
+        parts.schedule().onHistory(found.history() == null ? Long.MAX_VALUE : found.history().changedAt());
         parts.status().clear(CopyStatus.Concern.START);
         // The earliest retained instance would not do for 1, since a learner may have dropped the first commands.
-        return new LoadStep.Open(log, newest == null ? 1 : newest.instance() + 1, PRESENT_NANOS);
+        return new LoadStep.Open(log, found.through() + 1, PRESENT_NANOS);
     }
 
     /** @throws Failure if the copy must not go on in the log that its learner has named */
@@ -154,28 +159,34 @@ final class CopyLoading {
     private void restore(SnapshotStore.Snapshot snapshot) {
         ObjectMachine<?> machine = entries.machine();
         parts.schedule().restored(snapshot.instance());
-        List<ObjectLayout.Value> later = List.of();
+        Spool bytes = snapshot.bytes();
         try {
-            ObjectLayout.Contents contents = snapshot.isOfFormerFormat() ? null : ObjectLayout.read(snapshot.bytes());
-            boolean isEmpty = contents == null ? snapshot.isOfNewObject() : contents.snapshot().length == 0;
+            ObjectLayout.Reader contents = snapshot.isOfFormerFormat() ? null : snapshot.contents();
+            boolean isEmpty =
+                    contents == null ? snapshot.isOfNewObject() : contents.snapshotEnd() == ObjectLayout.HEADER_BYTES;
             if (isEmpty && hasRun && snapshot.instance() > restored) {
                 throw new Failure("it was " + (contents == null ? "declared new" : "deleted") + " at instance "
                         + snapshot.instance());
             }
             if (contents == null) {
                 parts.access().run(true,
-                        isEmpty ? machine::reset : () -> machine.restoreFormer(snapshot.bytes(), null));
-            } else {
-                parts.access().run(true, isEmpty ? machine::delete : () -> machine.restore(contents.snapshot(), null));
-                later = contents.later();
+                        isEmpty ? machine::reset : () -> machine.restoreFormer(StateReader.of(bytes, 0, bytes.size())));
+                return;
+            }
+            parts.access().run(true, isEmpty ? machine::delete
+                    : () -> machine.restore(StateReader.of(bytes, ObjectLayout.HEADER_BYTES, contents.snapshotEnd())));
+            for (ObjectLayout.Value value = contents.next(); value != null; value = contents.next()) {
+                entries.apply(snapshot.log(), value.instance(), value.index(), value.millis(),
+                        ByteBuffer.wrap(value.bytes().toByteArray()));
             }
         } catch (IllegalArgumentException e) {
             throw new Failure("the snapshot at instance " + snapshot.instance() + " does not fit: " + e.getMessage(),
                     e);
-        }
-        for (ObjectLayout.Value value : later) {
-            entries.apply(snapshot.log(), value.instance(), value.index(), value.millis(),
-                    ByteBuffer.wrap(value.bytes().toByteArray()));
+        } catch (OutOfMemoryError e) {
+            throw new Failure(
+                    "the heap is too small for the snapshot at instance " + snapshot.instance() + ", which has "
+                            + bytes.size() + " bytes; raise -Xmx",
+                    e);
         }
     }
 

@@ -1,109 +1,202 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.Learners;
-import io.synod.internal.read.LocalLog;
-import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.ObjectFeed;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.LabeledValue;
-import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the {@link LoadStep}s of one copy on a thread of its own, and gives the copy the values of the log. While the
- * thread waits at the end of the log, the client's loop may give the values in its place.
+ * Takes the {@link LoadStep}s of one copy, and gives the copy the values of the log. It has a thread only while it has
+ * something to do. At the end of the local log it rests, and the client's loop may give the values in its place.
  */
-final class CopyLoop implements LogFeed.Consumer {
+final class CopyLoop implements ObjectFeed.Consumer {
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final CopyRunner runner;
-    private final Learners learners;
-    private final @Nullable LocalLog local;
-    private final SnapshotStore snapshots;
-    private final Thread thread;
+    /** A copy gives its thread up after this time if other copies wait for one. */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private volatile @Nullable LogFeed feed;
+    /** What follows a turn. */
+    private enum Next {
+        LOAD, APPLY, REST, END
+    }
+
+    private final String name;
+    private final CopyRunner runner;
+    private final CopyHost host;
+    private final SnapshotStore snapshots;
+    private final long createdNanos = System.nanoTime();
+    private final Runnable resume = this::resume;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    private volatile @Nullable ObjectFeed feed;
+    private @Nullable LoadStep step;
     private long stamp;
 
-    /**
-     * Makes a loop that is not started.
-     *
-     * @param local the log that is read once the copy has caught up; null to read from learners only
-     */
-    CopyLoop(String name, CopyRunner runner, Learners learners, @Nullable LocalLog local, SnapshotStore snapshots) {
+    /** This object's lock guards changes of these three fields. */
+    private volatile @Nullable Thread thread;
+
+    private boolean isResting;
+    private boolean isWoken;
+
+    /** Makes a loop that is not started. */
+    CopyLoop(String name, CopyRunner runner, CopyHost host, SnapshotStore snapshots) {
+        this.name = name;
         this.runner = runner;
-        this.learners = learners;
-        this.local = local;
+        this.host = host;
         this.snapshots = snapshots;
-        this.thread = Thread.ofPlatform().name("synod-" + name).daemon().unstarted(this::run);
     }
 
     void start() {
-        thread.start();
+        goOn(Next.LOAD);
     }
 
     boolean isThisThread() {
-        return Thread.currentThread() == thread;
+        return Thread.currentThread().equals(thread);
+    }
+
+    /** Returns a future that is completed when the copy has stopped for good. */
+    CompletableFuture<Void> ended() {
+        return ended;
     }
 
     /** Returns an action that makes the present read return soon, and that leaves the reads of later feeds alone. */
     Runnable endOfRead() {
-        LogFeed present = feed;
+        ObjectFeed present = feed;
         return () -> {
             if (present != null) {
                 present.close();
             }
-            LockSupport.unpark(thread);
+            resume();
         };
     }
 
     private void closeFeed() {
-        LogFeed open = feed;
+        ObjectFeed open = feed;
+        feed = null;
         if (open != null) {
             open.close();
         }
     }
 
-    private void run() {
-        CopyStatus status = runner.machine().status();
-        try {
-            LoadStep step = runner.ask(CopyMachine::start);
-            while (!(step instanceof LoadStep.End)) {
-                try {
-                    step = status.isClosed() ? stop(new Failure("it was closed")) : take(step);
-                } catch (RuntimeException e) {
-                    closeFeed();
-                    step = runner.ask(copy -> copy.onFailed(e));
+    private void resume() {
+        synchronized (this) {
+            isWoken = true;
+            if (!isResting) {
+                return;
+            }
+            isResting = false;
+        }
+        goOn(Next.APPLY);
+    }
+
+    private void goOn(Next next) {
+        switch (next) {
+            case LOAD -> host.threads().loading().execute(() -> run(next));
+            case APPLY -> host.threads().applying().execute(() -> run(next));
+            case REST -> {
+                if (!beginRest()) {
+                    goOn(Next.APPLY);
                 }
             }
+            case END -> {
+                closeFeed();
+                ended.complete(null);
+            }
+        }
+    }
+
+    private synchronized boolean beginRest() {
+        isResting = !isWoken;
+        return isResting;
+    }
+
+    private void run(Next turn) {
+        synchronized (this) {
+            thread = Thread.currentThread();
+            isWoken = false;
+        }
+        Next next = Next.END;
+        try {
+            next = takeSteps(turn);
         } catch (InterruptedException e) {
-            stop(new Failure(status.isClosed() ? "it was closed" : "it was interrupted"));
+            stop(new Failure(runner.machine().status().isClosed() ? "it was closed" : "it was interrupted"));
         } catch (Error e) {
             stop(new Failure(e.toString(), e));
             throw e;
         } finally {
-            closeFeed();
+            synchronized (this) {
+                thread = null;
+            }
+            goOn(next);
         }
+    }
+
+    private Next takeSteps(Next turn) throws InterruptedException {
+        long endNanos = System.nanoTime() + TURN_NANOS;
+        while (!(step instanceof LoadStep.End)) {
+            try {
+                Next next = takeStep(turn, System.nanoTime() - endNanos > 0);
+                if (next != null) {
+                    return next;
+                }
+            } catch (RuntimeException e) {
+                closeFeed();
+                step = runner.ask(copy -> copy.onFailed(e));
+            }
+        }
+        return Next.END;
+    }
+
+    /** Returns what follows this turn; null if the turn goes on. */
+    private @Nullable Next takeStep(Next turn, boolean isLate) throws InterruptedException {
+        ObjectFeed open = feed;
+        if (open != null) {
+            open.reclaim();
+        }
+        if (runner.machine().status().isClosed()) {
+            step = stop(new Failure("it was closed"));
+            return null;
+        }
+        if (open != null && step instanceof LoadStep.Read && open.isLocal()) {
+            return turn != Next.APPLY || isLate && host.threads().applying().isCrowded() ? Next.APPLY : readLocal(open);
+        }
+        if (turn != Next.LOAD || isLate && host.threads().loading().isCrowded()) {
+            if (open != null) {
+                // A learner serves only so many readers, and a process may have a thousand copies.
+                open.disconnect();
+            }
+            return Next.LOAD;
+        }
+        step = take(step);
+        return null;
+    }
+
+    private @Nullable Next readLocal(ObjectFeed open) {
+        open.readLocal(this);
+        step = runner.ask(copy -> copy.onRead(open.isLacking()));
+        return step instanceof LoadStep.Read && open.rest(this, resume) ? Next.REST : null;
     }
 
     private LoadStep stop(Failure why) {
         return runner.ask(copy -> copy.stop(why));
     }
 
-    private LoadStep take(LoadStep step) throws InterruptedException {
-        return switch (step) {
+    private LoadStep take(@Nullable LoadStep next) throws InterruptedException {
+        return switch (next) {
+            case null -> runner.ask(CopyMachine::start);
             case LoadStep.Read unused -> {
-                LogFeed open = Objects.requireNonNull(feed);
-                open.read(WAIT_NANOS, this);
-                open.leaveIfStalled(() -> runner.isBehind(local == null ? null : local.readPoints().newest()));
+                ObjectFeed open = Objects.requireNonNull(feed);
+                open.readAtLearner(host.threads().loading().isCrowded() ? TURN_NANOS : WAIT_NANOS, this,
+                        () -> runner.isBehind(host.newestPoint()));
                 yield runner.ask(copy -> copy.onRead(open.isLacking()));
             }
             case LoadStep.Look(long pauseNanos, boolean ofAnyFormat) -> {
@@ -120,24 +213,30 @@ final class CopyLoop implements LogFeed.Consumer {
     private LoadStep fetch(long pauseNanos) throws InterruptedException {
         closeFeed();
         TimeUnit.NANOSECONDS.sleep(pauseNanos);
-        try {
-            SnapshotStore.Found found = snapshots.newest();
+        // What a learner knows of the object's past counts only in the log that the client has heard of.
+        awaitPresent(CopyLoading.PRESENT_NANOS);
+        try (SnapshotStore.Found found = snapshots.newest(host.presentLog())) {
             return runner.ask(copy -> copy.onFound(found));
         } catch (IOException e) {
             return runner.ask(copy -> copy.onNotFound(String.valueOf(e.getMessage())));
         }
     }
 
-    private LoadStep open(LoadStep.Open step) throws InterruptedException {
-        LogFeed opened = LogFeed.at(learners, local, step.log(), step.instance(), 0);
+    private LoadStep open(LoadStep.Open opening) throws InterruptedException {
+        ObjectFeed opened = host.feed(name, opening.log(), opening.instance());
         feed = opened;
+        awaitPresent(opening.presentNanos());
+        opened.prefer(host.presentLog());
+        return runner.ask(CopyMachine::onOpened);
+    }
+
+    /** Waits until the end of the log is known, but only until the copy has existed for a time. */
+    private void awaitPresent(long nanos) throws InterruptedException {
         try {
-            runner.present().get(step.presentNanos(), TimeUnit.NANOSECONDS);
+            runner.present().get(createdNanos + nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException ignored) {
             // All that is read until the present is known counts as replayed.
         }
-        opened.prefer(runner.clientLog());
-        return runner.ask(CopyMachine::onOpened);
     }
 
     /** No object's entry has labels, whatever the bytes of such a value look like. */
@@ -158,16 +257,21 @@ final class CopyLoop implements LogFeed.Consumer {
     }
 
     @Override
+    public void passedOver(long bytes) {
+        runner.tell(copy -> copy.onPassedOver(bytes));
+    }
+
+    @Override
     public void complete(long next) {
         LogId log = Objects.requireNonNull(feed).log();
         runner.tell(copy -> copy.onComplete(log, next));
     }
 
-    /** Ends the thread, after the machine was closed. */
-    void close() {
-        thread.interrupt();
-        if (!runner.isApplying()) {
-            Threads.awaitEnd(thread);
+    /** Ends the present wait, after the machine was closed. */
+    synchronized void interrupt() {
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
         }
     }
 }

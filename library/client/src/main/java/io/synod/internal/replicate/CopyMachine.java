@@ -40,16 +40,18 @@ public final class CopyMachine {
      * Makes a copy that has not started.
      *
      * @param caller the number that this process's entries have in the log; no other copy may have it
+     * @param process names this process for people
      * @param deadlineNanos how long a call waits for a copy that makes no progress
      * @param nanoTime a monotonic clock. It is no argument of the calls, because the application's code takes time
      * @throws IllegalArgumentException if the name is empty or too long
      */
-    public CopyMachine(String name, long caller, ObjectCopy<?> copy, long deadlineNanos, LongSupplier nanoTime,
+    public CopyMachine(String name, long caller, String process, ObjectCopy<?> copy, long deadlineNanos,
+            LongSupplier nanoTime,
             RandomGenerator random, StateAccess access) {
         long nowNanos = nanoTime.getAsLong();
         Consumer<CopyEffect> out = effects::add;
         CopyStatus status = new CopyStatus(name, out);
-        parts = new CopyParts(name, caller, nanoTime, access, out, status, new Agreement(caller),
+        parts = new CopyParts(name, caller, process, nanoTime, access, out, status, new Agreement(caller),
                 new HeldAnswers(name, deadlineNanos, out), new SnapshotSchedule(status, random, nowNanos, out),
                 new Rollout(copy.activatesItself(), nowNanos, out));
         entries = new CopyEntries(parts, copy, random);
@@ -162,6 +164,11 @@ public final class CopyMachine {
         entries.apply(log, instance, index, stamp, value);
     }
 
+    /** Says that the log has grown by so many bytes that are not given to this copy. */
+    public void onPassedOver(long bytes) {
+        parts.schedule().read(bytes);
+    }
+
     /**
      * Says that the copy was given all values before an instance.
      *
@@ -255,6 +262,11 @@ public final class CopyMachine {
         parts.status().warn(CopyStatus.Concern.EVENTS, "has left out events, because " + why);
     }
 
+    /** Says that the application is running a query. Any thread may call it. */
+    public void onQueried() {
+        entries.checks().onCall();
+    }
+
     /** Returns whether the result of a query must go through {@link #onQuery}. Any thread may call it. */
     public boolean isInDoubt() {
         return parts.agreement().doubted() != 0;
@@ -302,6 +314,11 @@ public final class CopyMachine {
         } catch (RuntimeException e) {
             entries.refuseActivation(String.valueOf(e.getMessage()));
             return;
+        } catch (OutOfMemoryError e) {
+            entries.refuseActivation("the heap ran out during the trial of the migration; raise -Xmx");
+            // The trial may not have been taken back completely.
+            watch.stopFor(new Failure("the heap ran out during the trial of a migration; raise -Xmx", e));
+            return;
         }
         if (parts.rollout().onTried(parts.nowNanos())) {
             parts.submit(new Notice.Activation(generation, object.copy().schema(), object.copy().hasMigration()));
@@ -312,6 +329,7 @@ public final class CopyMachine {
      * Says that the copy will be closed. It leaves a snapshot, so that the next process need not replay the commands.
      */
     public void prepareToClose() {
+        entries.checks().onClosing();
         long unsavedBytes = parts.schedule().unsavedBytes();
         if (unsavedBytes > 0 && object().bytes() + unsavedBytes <= PARTING_BYTES_MAX) {
             parts.schedule().require();

@@ -7,9 +7,11 @@ import java.util.function.LongSupplier;
  * What the parts of one {@link CopyMachine} share.
  *
  * @param caller the number that this process's entries have in the log
+ * @param process names this process for people
  * @param out records an effect
  */
-record CopyParts(String name, long caller, LongSupplier nanoTime, StateAccess access, Consumer<CopyEffect> out,
+record CopyParts(String name, long caller, String process, LongSupplier nanoTime, StateAccess access,
+        Consumer<CopyEffect> out,
         CopyStatus status, Agreement agreement, HeldAnswers held, SnapshotSchedule schedule, Rollout rollout) {
 
     long nowNanos() {

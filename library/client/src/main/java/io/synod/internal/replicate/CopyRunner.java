@@ -3,14 +3,19 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
+import io.synod.internal.state.Spool;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
 import io.synod.runtime.Threads;
 import io.synod.submission.ValueOutcome;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,13 +38,13 @@ final class CopyRunner {
 
     private final String name;
     private final CopyMachine machine;
-    private final BiFunction<Notice, LogId, CompletableFuture<ValueOutcome.Decided>> notices;
-    private final Supplier<LogId> clientLog;
-    private final Supplier<CompletableFuture<ReadPoint>> points;
+    private final long caller;
+    private final CopyHost host;
     private final SnapshotStore snapshots;
     private final CopyLoop loop;
     private final Listeners listeners;
-    private final Thread ticker;
+    private final SerialTask ticker;
+    private final Runnable wake = this::wake;
     private final ReentrantLock machineLock = new ReentrantLock();
     private final ReentrantReadWriteLock stateLock = new ReentrantReadWriteLock();
     private final CopyCalls calls;
@@ -48,34 +53,37 @@ final class CopyRunner {
     /** The lock of the state that the holder of the machine's lock has yet to give back. */
     private @Nullable Lock heldState;
 
-    private volatile @Nullable Thread background;
+    /** Holds the tasks for snapshots that have not ended. */
+    private final Set<Future<?>> background = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Makes a runner that is not started. The first parameters are those of {@link CopyMachine}.
-     *
-     * @param notices appends a notice to the given log, and to no other
-     * @param clientLog gives the log that the client's node is in
-     * @param points asks acceptors how far the log is
-     * @param local the log that is read once the copy has caught up; null to read from learners only
-     */
-    CopyRunner(String name, long caller, ObjectCopy<?> copy, long deadlineNanos,
-            BiFunction<Notice, LogId, CompletableFuture<ValueOutcome.Decided>> notices, Supplier<LogId> clientLog,
-            Supplier<CompletableFuture<ReadPoint>> points, @Nullable LocalLog local, Learners learners) {
+    /** Makes a runner that is not started. The first parameters are those of {@link CopyMachine}. */
+    CopyRunner(String name, long caller, ObjectCopy<?> copy, CopyHost host) {
         this.name = name;
-        this.machine = new CopyMachine(name, caller, copy, deadlineNanos, System::nanoTime, new SplittableRandom(),
-                this::runOnState);
-        this.notices = notices;
-        this.clientLog = clientLog;
-        this.points = points;
-        this.calls = new CopyCalls(machine, clientLog, deadlineNanos, System::nanoTime);
-        this.snapshots = new SnapshotStore(learners, name);
-        this.listeners = new Listeners(name);
-        this.loop = new CopyLoop(name, this, learners, local, snapshots);
-        this.ticker = Thread.ofPlatform().name("synod-" + name + "-watch").daemon().unstarted(this::tickUntilStopped);
+        this.caller = caller;
+        this.host = host;
+        this.machine = new CopyMachine(name, caller, host.process(), copy, host.deadlineNanos(), System::nanoTime,
+                new SplittableRandom(), new StateAccess() {
+                    @Override
+                    public void run(boolean changes, Runnable code) {
+                        runOnState(changes, code);
+                    }
+
+                    @Override
+                    public Spool newSpool() {
+                        return host.newSpool();
+                    }
+                });
+        this.calls = new CopyCalls(machine, host::presentLog, host.deadlineNanos(), System::nanoTime);
+        this.snapshots = host.snapshots(name);
+        this.listeners = new Listeners(name, host.threads().listening());
+        this.loop = new CopyLoop(name, this, host, snapshots);
+        this.ticker = new SerialTask(host.threads().ticking(), this::tick);
     }
 
     void start() {
-        ticker.start();
+        host.threads().addTick(wake);
+        var unused = loop.ended().thenRun(() -> host.threads().removeTick(wake));
+        wake();
         loop.start();
     }
 
@@ -107,14 +115,9 @@ final class CopyRunner {
         return loop.isThisThread() || stateLock.isWriteLockedByCurrentThread();
     }
 
-    /** Returns the log that the client's node is in; may be unknown. */
-    LogId clientLog() {
-        return clientLog.get();
-    }
-
     /** Asks {@link CopyMachine#isBehind}. */
     boolean isBehind(@Nullable ReadPoint newest) {
-        LogId ofClient = clientLog.get();
+        LogId ofClient = host.presentLog();
         return ask(copy -> copy.isBehind(ofClient, newest));
     }
 
@@ -192,7 +195,7 @@ final class CopyRunner {
             case CopyEffect.Event unused -> {}
             case CopyEffect.Wake unused -> wake();
             case CopyEffect.Submit(Notice notice) -> {
-                var unused = notices.apply(notice, calls.progress().log())
+                var unused = host.submit(name, caller, notice, calls.progress().log())
                         .whenComplete((place, lost) -> tell(copy -> copy.onSubmitted(notice, place)));
             }
             case CopyEffect.SkipEvents(String why) -> missed(why);
@@ -203,11 +206,11 @@ final class CopyRunner {
             });
             case CopyEffect.VerifySnapshot(ObjectMachine.Saved saved) -> inBackground(() -> verify(saved));
             case CopyEffect.StoreSnapshot store -> inBackground(() -> {
-                snapshots.store(store.log(), store.instance(), store.saved().bytes());
+                snapshots.store(store.log(), store.instance(), store.saved().spool());
                 tell(CopyMachine::onSnapshotStored);
             });
-            case CopyEffect.TryActivation unused -> Thread.ofPlatform().name("synod-" + name + "-migration").daemon()
-                    .start(() -> tell(CopyMachine::tryActivation));
+            case CopyEffect.TryActivation unused ->
+                    host.threads().applying().execute(() -> tell(CopyMachine::tryActivation));
             case CopyEffect.EndRead unused -> {}
             case CopyEffect.Log(CopyEffect.Severity severity, String text) ->
                     logger.log(System.Logger.Level.valueOf(severity.name()), () -> text);
@@ -221,7 +224,7 @@ final class CopyRunner {
     }
 
     private void askPresent() {
-        var unused = points.get().whenComplete((point, failure) -> {
+        var unused = host.askPoint(name).whenComplete((point, failure) -> {
             if (failure == null) {
                 tell(copy -> copy.onPresent(point.logId(), point.instance()));
                 present.complete(null);
@@ -234,6 +237,8 @@ final class CopyRunner {
     private void verify(ObjectMachine.Saved saved) {
         try {
             saved.check().run();
+        } catch (Spool.FileException e) {
+            throw e;
         } catch (RuntimeException e) {
             tell(copy -> copy.onSnapshotVerified(e));
             return;
@@ -246,57 +251,70 @@ final class CopyRunner {
     }
 
     private void inBackground(Task task) {
-        Thread thread = Thread.ofVirtual().name("synod-" + name + "-snapshot").unstarted(() -> {
-            try {
-                task.run();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (IOException | Failure e) {
-                tell(copy -> copy.onSnapshotFailed(String.valueOf(e.getMessage())));
-            } catch (RuntimeException | Error e) {
-                tell(copy -> copy.onSnapshotFailed(e.toString()));
-                throw e;
+        FutureTask<Boolean> future = new FutureTask<>(() -> runInBackground(task), true) {
+            @Override
+            public void run() {
+                try {
+                    super.run();
+                } finally {
+                    background.remove(this);
+                }
             }
-        });
-        background = thread;
-        thread.start();
+        };
+        background.add(future);
+        host.threads().storing().execute(future);
+    }
+
+    private void runInBackground(Task task) {
+        try {
+            task.run();
+        } catch (InterruptedException e) {
+            tell(copy -> copy.onSnapshotFailed("it was interrupted"));
+        } catch (IOException | Failure | Spool.FileException e) {
+            tell(copy -> copy.onSnapshotFailed(String.valueOf(e.getMessage())));
+        } catch (OutOfMemoryError e) {
+            tell(copy -> copy.onSnapshotFailed(SnapshotSchedule.NO_HEAP));
+        } catch (RuntimeException | Error e) {
+            logger.log(System.Logger.Level.ERROR, () -> "A snapshot of '" + name + "' has failed", e);
+            tell(copy -> copy.onSnapshotFailed(e.toString()));
+        }
     }
 
     /** Has the next tick come at once. */
     void wake() {
-        LockSupport.unpark(ticker);
+        ticker.request();
     }
 
-    private void tickUntilStopped() {
-        while (machine.status().whyStopped() == null && !Thread.currentThread().isInterrupted()) {
-            boolean isReady = ask(copy -> {
-                copy.tick();
-                if (!copy.isReady()) {
-                    // The gate must be closed before an effect has the copy load another state.
-                    calls.gate().close();
-                }
-                return copy.isReady();
-            });
-            if (isReady) {
-                calls.admit();
+    private void tick() {
+        boolean isReady = ask(copy -> {
+            if (copy.status().isClosed()) {
+                return false;
             }
-            LockSupport.parkNanos(this, CopyMachine.TICK_NANOS);
+            copy.tick();
+            if (!copy.isReady()) {
+                // The gate must be closed before an effect has the copy load another state.
+                calls.gate().close();
+            }
+            return copy.isReady();
+        });
+        if (isReady) {
+            calls.admit();
         }
     }
 
-    /** Stops the threads. It waits a moment for a snapshot that is being stored, and then gives that snapshot up. */
-    void close() {
+    /** Begins to stop the copy. A snapshot that is being stored may still be completed. */
+    void beginToClose() {
         tell(CopyMachine::close);
-        loop.close();
-        ticker.interrupt();
-        Threads.awaitEnd(ticker);
-        Thread awaited = null;
-        // The task that verifies a snapshot starts the task that stores it.
-        for (Thread task = background; task != null && !task.equals(awaited); task = background) {
-            Threads.awaitEnd(task);
-            task.interrupt();
-            awaited = task;
-        }
-        listeners.close();
+        loop.interrupt();
+    }
+
+    /** Returns whether nothing is left that {@link #beginToClose} has to wait for. A copy does not wait for itself. */
+    boolean hasEnded() {
+        return (loop.ended().isDone() || isApplying()) && background.isEmpty() && listeners.areDone();
+    }
+
+    /** Gives up a snapshot that is being stored. */
+    void abandonSnapshot() {
+        background.forEach(task -> task.cancel(true));
     }
 }

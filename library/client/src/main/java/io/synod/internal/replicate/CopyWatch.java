@@ -66,10 +66,16 @@ final class CopyWatch {
         return isReady;
     }
 
-    /** Returns why this process's code must not run the object; null if it may. */
+    /** Returns why this copy must not run the object; null if it may. */
     @Nullable
     Failure whyUnfit() {
         return unfit;
+    }
+
+    /** Has the copy's reader stop the copy. */
+    void stopFor(Failure why) {
+        unfit = why;
+        parts.emit(new CopyEffect.EndRead());
     }
 
     void onPresent(LogId log) {
@@ -126,8 +132,7 @@ final class CopyWatch {
         if (machine.generation() < 0) {
             String why = machine.whyNotFirst();
             if (why != null) {
-                unfit = new Failure(why);
-                parts.emit(new CopyEffect.EndRead());
+                stopFor(new Failure(why));
             } else if (!isDefining && now - definedNanos >= AGAIN_NANOS) {
                 definedNanos = now;
                 isDefining = true;

@@ -1,18 +1,13 @@
 package io.synod.internal.replicate;
 
-import io.synod.runtime.Threads;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives the events of an object to the application's listeners, in their order, on a thread of their own. Thread-safe.
- */
+/** Gives the events of an object to the application's listeners, one at a time and in their order. Thread-safe. */
 final class Listeners {
 
     private static final System.Logger log = System.getLogger(Listeners.class.getName());
@@ -22,17 +17,13 @@ final class Listeners {
 
     private final String name;
     private final List<Consumer<CopyEffect.Event>> listeners = new CopyOnWriteArrayList<>();
-    private final ThreadPoolExecutor thread;
-    private volatile @Nullable Thread started;
+    private final ArrayDeque<CopyEffect.Event> waiting = new ArrayDeque<>(0);
+    private final SerialTask telling;
+    private volatile @Nullable Thread teller;
 
-    Listeners(String name) {
+    Listeners(String name, Executor threads) {
         this.name = name;
-        this.thread =
-                new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING_MAX), task -> {
-                    Thread made = Thread.ofPlatform().name("synod-" + name + "-events").daemon().unstarted(task);
-                    started = made;
-                    return made;
-                });
+        this.telling = new SerialTask(threads, this::tellAll);
     }
 
     /** Adds a listener, and returns what removes it. */
@@ -47,31 +38,43 @@ final class Listeners {
 
     /** Queues an event for the listeners, without waiting. Returns false if the event was dropped. */
     boolean offer(CopyEffect.Event event) {
-        try {
-            if (!listeners.isEmpty()) {
-                thread.execute(() -> listeners.forEach(listener -> tell(listener, event)));
-            }
+        if (listeners.isEmpty()) {
             return true;
-        } catch (RejectedExecutionException e) {
-            return false;
         }
+        synchronized (this) {
+            if (waiting.size() >= WAITING_MAX) {
+                return false;
+            }
+            waiting.add(event);
+        }
+        telling.request();
+        return true;
+    }
+
+    private void tellAll() {
+        for (CopyEffect.Event event = next(); event != null; event = next()) {
+            for (Consumer<CopyEffect.Event> listener : listeners) {
+                tell(listener, event);
+            }
+        }
+    }
+
+    private synchronized CopyEffect.@Nullable Event next() {
+        teller = waiting.isEmpty() ? null : Thread.currentThread();
+        return waiting.poll();
     }
 
     private void tell(Consumer<CopyEffect.Event> listener, CopyEffect.Event event) {
         try {
             listener.accept(event);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             log.log(System.Logger.Level.ERROR, () -> "A listener of '" + name + "' has failed at the event of "
                     + event.instance() + ":" + event.index(), e);
         }
     }
 
-    /** Waits a moment for the listeners to take the remaining events. */
-    void close() {
-        thread.shutdown();
-        Thread last = started;
-        if (last != null) {
-            Threads.awaitEnd(last);
-        }
+    /** Returns whether the listeners have taken all events. A listener does not wait for itself. */
+    synchronized boolean areDone() {
+        return Thread.currentThread().equals(teller) || teller == null && waiting.isEmpty();
     }
 }

@@ -5,7 +5,10 @@ import io.synod.internal.state.StateWriter;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Deterministic;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,9 @@ public final class MachineEntry {
     private static final int REPORT = 8;
     private static final int SNAPSHOT_REQUEST = 9;
     private static final int FAREWELL = 10;
+    private static final int SNAPSHOT_OFFER = 11;
+    private static final int ACTIVATION_REQUEST = 12;
+    private static final int ACTIVATION_ANSWER = 13;
 
     private final byte[] head;
     private final byte[] quietHead;
@@ -60,7 +66,18 @@ public final class MachineEntry {
         switch (notice) {
             case Notice.Define(Schema schema) -> schema.write(begin(DEFINE, out));
             case Notice.Proposal(Schema schema) -> schema.write(begin(PROPOSAL, out));
-            case Notice.Objection(long proposer) -> begin(OBJECTION, out).writeLong(proposer);
+            case Notice.Objection(long proposer, String process) -> {
+                begin(OBJECTION, out).writeLong(proposer);
+                out.writeBytes(process.getBytes(StandardCharsets.UTF_8));
+            }
+            case Notice.ActivationRequest unused -> begin(ACTIVATION_REQUEST, out);
+            case Notice.ActivationAnswer answer -> {
+                begin(ACTIVATION_ANSWER, out).writeLong(answer.operator());
+                out.writeText(answer.kind().name());
+                out.writeNumber(answer.version());
+                // The message of a migration's exception may have half of a surrogate pair, which a text must not.
+                out.writeBytes(answer.text().getBytes(StandardCharsets.UTF_8));
+            }
             case Notice.Activation(int generation, Schema schema, boolean migrates) -> {
                 begin(ACTIVATION, out).writeNumber(generation);
                 schema.write(out);
@@ -73,11 +90,9 @@ public final class MachineEntry {
             case Notice.Report report -> {
                 begin(REPORT, out).writeNumber(report.instance());
                 out.writeNumber(report.throwCount());
-                Long hash = report.hash();
-                if (hash != null) {
-                    out.writeLong(hash);
-                }
+                Stream.of(report.hash(), report.stateHash()).takeWhile(Objects::nonNull).forEach(out::writeLong);
             }
+            case Notice.SnapshotOffer unused -> begin(SNAPSHOT_OFFER, out);
             case Notice.SnapshotRequest unused -> begin(SNAPSHOT_REQUEST, out);
             case Notice.Farewell unused -> begin(FAREWELL, out);
         }
@@ -111,7 +126,11 @@ public final class MachineEntry {
         return switch ((int) in.readNumber()) {
             case DEFINE -> new Notice.Define(Schema.read(in));
             case PROPOSAL -> new Notice.Proposal(Schema.read(in));
-            case OBJECTION -> new Notice.Objection(in.readLong());
+            case OBJECTION -> new Notice.Objection(in.readLong(), in.isAtEnd() ? "" : in.readText());
+            case ACTIVATION_REQUEST -> new Notice.ActivationRequest();
+            case ACTIVATION_ANSWER -> new Notice.ActivationAnswer(in.readLong(),
+                    Notice.ActivationAnswer.Kind.valueOf(in.readText()), (int) in.readNumber(), in.readText());
+            case SNAPSHOT_OFFER -> new Notice.SnapshotOffer();
             case ACTIVATION ->
                     new Notice.Activation((int) in.readNumber(), Schema.read(in), !in.isAtEnd() && in.readByte() != 0);
             case TICK -> new Notice.Tick();
@@ -123,7 +142,8 @@ public final class MachineEntry {
             case REPORT -> {
                 long instance = in.readNumber();
                 long throwCount = in.readNumber();
-                yield new Notice.Report(instance, in.isAtEnd() ? null : in.readLong(), throwCount);
+                yield new Notice.Report(instance, in.isAtEnd() ? null : in.readLong(), throwCount,
+                        in.isAtEnd() ? null : in.readLong());
             }
             case SNAPSHOT_REQUEST -> new Notice.SnapshotRequest();
             case FAREWELL -> new Notice.Farewell();

@@ -26,8 +26,12 @@ final class Notices {
      * @param log the only log that the notice may reach; unknown for any log
      */
     CompletableFuture<ValueOutcome.Decided> submit(Notice notice, LogId log) {
+        return submit(appender, entries.write(caller, notice), log);
+    }
+
+    static CompletableFuture<ValueOutcome.Decided> submit(Appender appender, byte[] value, LogId log) {
         CompletableFuture<ValueOutcome.Decided> place = new CompletableFuture<>();
-        appender.submitAside(entries.write(caller, notice), log, outcome -> {
+        appender.submitAside(value, log, outcome -> {
             if (outcome instanceof ValueOutcome.Decided decided) {
                 place.complete(decided);
             } else {

@@ -3,7 +3,11 @@ package io.synod.internal.replicate;
 import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
+import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.state.Spool;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.ValueOutcome.Decided;
@@ -11,9 +15,12 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * What an operator does to a replicated object, without its code. Each method throws a {@link Failure} if it is not
@@ -21,19 +28,27 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ObjectAdmin {
 
-    private static final long LOOK_MILLIS = 200;
+    private static final long LOOK_MILLIS = 50;
 
     private final String name;
     private final Learners learners;
     private final SnapshotStore store;
+    private final long operator = new SecureRandom().nextLong();
     private final Notices notices;
+
+    /**
+     * The version that is active after a request.
+     *
+     * @param isNew false if no running copy had newer code
+     */
+    public record Activated(int version, boolean isNew) {}
 
     /** @throws IllegalArgumentException if the name is empty or too long */
     public ObjectAdmin(String name, Appender appender, Learners learners) {
         this.name = name;
         this.learners = learners;
-        this.store = new SnapshotStore(learners, name);
-        this.notices = new Notices(name, new SecureRandom().nextLong(), appender);
+        this.store = new SnapshotStore(learners, name, () -> Spool.in(Attachment.temporaryDirectory()));
+        this.notices = new Notices(name, operator, appender);
     }
 
     /** Asks the running copies for a snapshot, and returns its instance. */
@@ -60,7 +75,7 @@ public final class ObjectAdmin {
         }
         Decided deletion = submit(new Notice.Deletion());
         if (newest != null) {
-            store.store(deletion.log(), deletion.instance(), new byte[0]);
+            store.store(deletion.log(), deletion.instance(), Spool.inHeap());
         }
         return deletion.instance();
     }
@@ -83,9 +98,36 @@ public final class ObjectAdmin {
 
     /** Returns whether the newest checkpoint has an entry after its snapshot, where a learner has appended it. */
     private boolean hasLaterValue(long instance, int index) throws IOException, InterruptedException {
-        SnapshotStore.Snapshot newest = store.newest().snapshot();
-        return newest != null && ObjectLayout.read(newest.bytes()).later().stream()
-                .anyMatch(value -> value.instance() == instance && value.index() == index);
+        try (SnapshotStore.Found found = store.newest(LogId.UNKNOWN)) {
+            SnapshotStore.Snapshot newest = found.snapshot();
+            return newest != null && Stream.generate(newest.contents()::next).takeWhile(Objects::nonNull)
+                    .anyMatch(value -> value.instance() == instance && value.index() == index);
+        }
+    }
+
+    /** Has a running copy with newer code activate its version. */
+    public Activated activate() throws InterruptedException {
+        Decided request = submit(new Notice.ActivationRequest());
+        try (LogFeed feed = LogFeed.inLog(learners, request.log(), request.instance() + ":0")) {
+            return new ActivationWatch(name, operator).await(feed);
+        }
+    }
+
+    /** Confirms that every object from before protocol level 4 has a snapshot, and returns the instance. */
+    public static long confirm(Appender appender, Learners learners) throws InterruptedException {
+        String why = "the log is below protocol level 4; run 'synod upgrade' first";
+        for (SnapshotCalls learner : learners.all()) {
+            try {
+                // Any name does for this question.
+                if (learner.historyOf("-") != null) {
+                    return await(Notices.submit(appender, ObjectLayout.confirmation().toByteArray(), LogId.UNKNOWN))
+                            .instance();
+                }
+            } catch (IOException e) {
+                why = learner + " does not say whether the log is at protocol level 4: " + e.getMessage();
+            }
+        }
+        throw new Failure.Refused(RefusalReason.MALFORMED, why);
     }
 
     private SnapshotStore.Newest requireDisks() throws InterruptedException {
@@ -98,8 +140,12 @@ public final class ObjectAdmin {
     }
 
     private Decided submit(Notice notice) throws InterruptedException {
+        return await(notices.submit(notice, LogId.UNKNOWN));
+    }
+
+    private static Decided await(CompletableFuture<Decided> place) throws InterruptedException {
         try {
-            return notices.submit(notice, LogId.UNKNOWN).get();
+            return place.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Failure failure ? failure : new Failure(String.valueOf(e.getCause()), e);
         }

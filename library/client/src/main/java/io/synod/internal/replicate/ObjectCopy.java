@@ -5,24 +5,30 @@ import io.synod.internal.state.Detachment;
 import io.synod.internal.state.Evolution;
 import io.synod.internal.state.NotStoredException;
 import io.synod.internal.state.ObjectState;
+import io.synod.internal.state.Spool;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
 import io.synod.internal.state.StoredType;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -336,9 +342,14 @@ public final class ObjectCopy<T> {
     }
 
     /** Gives all that a version lacks, at any depth, its initial value. Copies differ in it, by when they started. */
-    void dropAdditions(BoundVersion version) {
-        if (state != null) {
-            restore(version, new StateReader(save(version, true)));
+    void dropAdditions(BoundVersion version, Supplier<Spool> spools) {
+        if (!version.lacksNestedParts()) {
+            resetAdditions(version);
+            return;
+        }
+        try (Spool spool = spools.get()) {
+            var unused = save(version, true, spool);
+            restore(version, StateReader.of(spool, 0, spool.size()));
         }
     }
 
@@ -347,15 +358,20 @@ public final class ObjectCopy<T> {
         return state == null || fields == null ? 0 : state.fingerprint(fields);
     }
 
-    void requireRestorable(BoundVersion version, StateReader in, long fingerprint) {
+    void requireRestorable(BoundVersion version, StateReader in, BitSet referred, long fingerprint) {
         ObjectState.Fields fields = version.fields();
         if (state != null && fields != null) {
-            state.requireRestorable(fields, in, fingerprint);
+            state.requireRestorable(fields, in, referred, fingerprint);
         }
     }
 
-    byte[] save(BoundVersion version, boolean isLenient) {
-        return state == null ? saveByItself() : state.save(Objects.requireNonNull(version.fields()), isLenient);
+    /** Appends the state to a spool, and returns the positions that references lead to. */
+    BitSet save(BoundVersion version, boolean isLenient, Spool spool) {
+        if (state != null) {
+            return state.save(Objects.requireNonNull(version.fields()), isLenient, spool);
+        }
+        saveByItself(spool.appending());
+        return new BitSet();
     }
 
     byte[] saveCanonical() {
@@ -363,9 +379,14 @@ public final class ObjectCopy<T> {
     }
 
     private byte[] saveByItself() {
-        try (ByteArrayOutputStream bytes = new ByteArrayOutputStream()) {
-            Objects.requireNonNull(declared.snapshots()).save(bytes);
-            return bytes.toByteArray();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        saveByItself(bytes);
+        return bytes.toByteArray();
+    }
+
+    private void saveByItself(OutputStream target) {
+        try (OutputStream out = new BufferedOutputStream(target)) {
+            Objects.requireNonNull(declared.snapshots()).save(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -380,18 +401,18 @@ public final class ObjectCopy<T> {
         }
     }
 
-    void restoreFormer(byte[] snapshot, @Nullable RandomGenerator order) {
+    void restoreFormer(StateReader in) {
         if (state == null) {
-            restoreByItself(snapshot);
+            restoreByItself(in.rest());
         } else {
             state.reset();
-            state.former().restore(order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order));
+            state.former().restore(in);
         }
     }
 
-    private void restoreByItself(byte[] snapshot) {
+    private void restoreByItself(InputStream snapshot) {
         try {
-            Objects.requireNonNull(declared.snapshots()).restore(new ByteArrayInputStream(snapshot));
+            Objects.requireNonNull(declared.snapshots()).restore(snapshot);
         } catch (IOException e) {
             throw new IllegalArgumentException("the snapshot cannot be read: " + e.getMessage(), e);
         }
@@ -406,7 +427,7 @@ public final class ObjectCopy<T> {
 
     void reset() {
         if (state == null) {
-            restoreByItself(Objects.requireNonNull(initialState));
+            restoreByItself(new ByteArrayInputStream(Objects.requireNonNull(initialState)));
         } else {
             state.reset();
         }

@@ -2,11 +2,14 @@ package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
 import io.synod.internal.state.Fingerprint;
+import io.synod.internal.state.Spool;
 import io.synod.internal.state.StateReader;
 import io.synod.internal.state.StateWriter;
 import io.synod.role.Deterministic;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,9 @@ public final class ObjectMachine<T> {
 
     /** A snapshot begins with this byte. One of an earlier format begins with an even byte. */
     private static final byte FORMAT = 3;
+
+    /** A walk through a larger state keeps calls waiting noticeably. */
+    private static final int SMALL_BYTES_MAX = 1 << 20;
 
     /** Is told what happens beside the state, on the thread that applies the entries. */
     public interface Observer {
@@ -61,10 +67,24 @@ public final class ObjectMachine<T> {
      *
      * @param check throws if the snapshot does not come back as it was; any thread may run it
      */
-    public record Saved(byte[] bytes, Runnable check) {}
+    public record Saved(Spool spool, Runnable check) {
+
+        /** Returns the snapshot in one array. */
+        public byte[] bytes() {
+            return spool.read(0, spool.size());
+        }
+    }
+
+    /**
+     * What a check needs to know of a snapshot.
+     *
+     * @param referred the positions among the fields that references lead to
+     */
+    private record Written(int fieldsAt, BitSet referred) {}
 
     private final ObjectCopy<T> copy;
     private final Observer observer;
+    private final Supplier<Spool> spools;
     private final ObjectTime time = new ObjectTime();
     private final CommandScope commands = new CommandScope(this, true);
     private final CommandScope queries = new CommandScope(this, false);
@@ -84,7 +104,14 @@ public final class ObjectMachine<T> {
     private long throwCount;
     private volatile int bytes;
 
+    /** Makes a machine that keeps snapshots in the heap. */
     public ObjectMachine(ObjectCopy<T> copy, Observer observer) {
+        this(copy, observer, Spool::inHeap);
+    }
+
+    /** @param spools gives an empty spool for each snapshot */
+    ObjectMachine(ObjectCopy<T> copy, Observer observer, Supplier<Spool> spools) {
+        this.spools = spools;
         this.copy = copy;
         this.observer = observer;
         queries.execute(copy::keepInitialState);
@@ -331,16 +358,20 @@ public final class ObjectMachine<T> {
             return false;
         }
         BoundVersion next = bindToRun(schema);
+        copy.dropAdditions(before.version, spools);
+        enter(before, next, stamp);
+        return true;
+    }
+
+    private void enter(Active before, BoundVersion next, long stamp) {
         time.advance(stamp);
-        copy.dropAdditions(before.version);
         time.timers().rewrite(command -> rewritten(command, before.version, next));
-        active = new Active(generation + 1, next, before.version.schema());
+        active = new Active(before.generation + 1, next, before.version.schema());
         previous = before.version;
         outcomes = 0;
         throwCount = 0;
-        commands.execute(() -> copy.migrate(before.version.schema().number(), schema.number()));
+        commands.execute(() -> copy.migrate(before.version.schema().number(), next.schema().number()));
         copy.resetAdditions(next);
-        return true;
     }
 
     private byte @Nullable [] rewritten(byte[] command, BoundVersion from, BoundVersion to) {
@@ -354,14 +385,26 @@ public final class ObjectMachine<T> {
      * @throws RuntimeException if the activation would stop the copies
      */
     void tryActivation() {
-        ObjectMachine<T> trial = new ObjectMachine<>(copy, Observer.NONE);
-        byte[] before = save(true).bytes;
-        try {
-            trial.restore(before, null);
-            trial.activate(generation(), copy.schema(), time.millis());
-            trial.save().check.run();
-        } finally {
-            trial.restore(before, null);
+        BoundVersion from = version();
+        if (copy.storesFields() && !from.lacksNestedParts()
+                && !(copy.hasMigration() && from.schema().number() < copy.schema().number())) {
+            // The activation leaves the state as it is, so only the timers can fail.
+            time.timers().forEachCommand(command -> rewritten(command, from, copy.own()));
+            return;
+        }
+        ObjectMachine<T> trial = new ObjectMachine<>(copy, Observer.NONE, spools);
+        try (Spool before = spools.get()) {
+            var unused = write(before, true);
+            try {
+                // This drops the additions, and keeps the migration from changing a shared default.
+                trial.restore(StateReader.of(before, 0, before.size()));
+                trial.enter(Objects.requireNonNull(trial.active), copy.own(), time.millis());
+                try (Spool after = spools.get()) {
+                    trial.save(after, null).check.run();
+                }
+            } finally {
+                trial.restore(StateReader.of(before, 0, before.size()));
+            }
         }
     }
 
@@ -386,26 +429,90 @@ public final class ObjectMachine<T> {
 
     /** Returns a hash of the timers and, unless the object writes its own snapshots, of its fields. */
     public long fingerprint() {
-        return Fingerprint.next(time.timers().fingerprint(), copy.fingerprint(version()));
+        return fingerprintWith(fingerprintOfFields());
     }
 
-    /** Returns the size of the snapshot that was written or restored last. Any thread may call it. */
+    long fingerprintOfFields() {
+        return copy.fingerprint(version());
+    }
+
+    /** Returns the {@link #fingerprint} without another walk through the fields. */
+    long fingerprintWith(long ofFields) {
+        return Fingerprint.next(time.timers().fingerprint(), ofFields);
+    }
+
+    /**
+     * Returns the size of the snapshot that was written or restored last, or a size that the state has exceeded since.
+     * Any thread may call it.
+     */
     int bytes() {
         return bytes;
     }
 
+    /** Returns whether the state was large when it was last measured. Any thread may call it. */
+    boolean isLarge() {
+        return bytes > SMALL_BYTES_MAX;
+    }
+
     /**
-     * Returns the whole state, in the active version.
+     * Returns whether the present state is small. One command can make it large, so a small state is measured again.
+     */
+    boolean isSmallNow() {
+        try {
+            if (!isLarge() && copy.storesFields()) {
+                var unused = write(Spool.ofAtMost(SMALL_BYTES_MAX), true);
+            }
+        } catch (Spool.FullException e) {
+            bytes = SMALL_BYTES_MAX + 1;
+        } catch (RuntimeException ignored) {
+            // A snapshot or the check after a command reports a state that cannot be stored.
+        }
+        return !isLarge();
+    }
+
+    /** As {@link #save()}, but gives up and returns null as soon as the snapshot exceeds a size. */
+    @Nullable
+    Saved saveIfAtMost(int bytesMax) {
+        try {
+            return save(Spool.ofAtMost(bytesMax), null);
+        } catch (Spool.FullException e) {
+            bytes = bytesMax + 1;
+            return null;
+        }
+    }
+
+    /**
+     * Returns the whole state, in the active version. The caller closes the snapshot's spool, unless this machine keeps
+     * snapshots in the heap.
      *
      * @throws IllegalArgumentException if the state cannot be stored
      */
     public Saved save() {
-        return save(false);
+        return save(null);
     }
 
-    private Saved save(boolean isLenient) {
+    /** @param ofFields the present {@link #fingerprintOfFields}; null if it is not known */
+    Saved save(@Nullable Long ofFields) {
+        Spool spool = spools.get();
+        try {
+            return save(spool, ofFields);
+        } catch (RuntimeException | Error e) {
+            spool.close();
+            throw e;
+        }
+    }
+
+    private Saved save(Spool spool, @Nullable Long ofFields) {
+        BoundVersion version = version();
+        Written written = write(spool, false);
+        long fingerprint = ofFields == null ? fingerprintOfFields() : ofFields;
+        return new Saved(spool, () -> copy.requireRestorable(version,
+                StateReader.of(spool, written.fieldsAt, spool.size()), written.referred, fingerprint));
+    }
+
+    private Written write(Spool spool, boolean isLenient) {
         Active now = Objects.requireNonNull(active);
-        StateWriter out = new StateWriter();
+        StateWriter out = new StateWriter().into(spool);
         out.writeByte(FORMAT);
         out.writeNumber(now.generation);
         now.version.schema().write(out);
@@ -415,13 +522,10 @@ public final class ObjectMachine<T> {
         out.writeLong(outcomes);
         out.writeNumber(throwCount);
         time.write(out);
-        int fieldsAt = out.length();
-        out.writeRaw(queries.run(() -> copy.save(now.version, isLenient)));
-        byte[] all = out.toByteArray();
-        bytes = all.length;
-        long fingerprint = copy.fingerprint(now.version);
-        return new Saved(all, () -> copy.requireRestorable(now.version,
-                new StateReader(all, fieldsAt, all.length - fieldsAt), fingerprint));
+        out.flush();
+        Written written = new Written(spool.size(), queries.run(() -> copy.save(now.version, isLenient, spool)));
+        bytes = spool.size();
+        return written;
     }
 
     /** Returns whether the bytes of an object's fields are what {@link #save} writes, and not of an earlier format. */
@@ -437,7 +541,12 @@ public final class ObjectMachine<T> {
      *     damaged
      */
     public void restore(byte[] snapshot, @Nullable RandomGenerator order) {
-        StateReader in = order == null ? new StateReader(snapshot) : StateReader.shuffling(snapshot, order);
+        restore(StateReader.shuffling(snapshot, order));
+    }
+
+    /** As {@link #restore(byte[], RandomGenerator)}, of all that a reader has. */
+    void restore(StateReader in) {
+        int length = in.remaining();
         if (in.readByte() != FORMAT) {
             throw new IllegalArgumentException("it was written by a later version of this library");
         }
@@ -449,7 +558,7 @@ public final class ObjectMachine<T> {
         outcomes = in.readLong();
         throwCount = in.readNumber();
         time.read(in);
-        bytes = snapshot.length;
+        bytes = length;
         queries.execute(() -> copy.restore(version, in));
     }
 
@@ -457,11 +566,11 @@ public final class ObjectMachine<T> {
      * Takes over a state that describes no version: one of formats 1 and 2, or what an object that writes its own
      * snapshots wrote.
      */
-    public void restoreFormer(byte[] snapshot, @Nullable RandomGenerator order) {
+    public void restoreFormer(StateReader in) {
         forget();
         hasFormerState = true;
-        bytes = snapshot.length;
-        queries.execute(() -> copy.restoreFormer(snapshot, order));
+        bytes = in.remaining();
+        queries.execute(() -> copy.restoreFormer(in));
     }
 
     /** Returns to the state before the first entry. */
@@ -481,6 +590,7 @@ public final class ObjectMachine<T> {
         previous = null;
         isDeleted = false;
         hasFormerState = false;
+        bytes = 0;
         time.clear();
     }
 

@@ -11,6 +11,8 @@ import io.synod.protocol.LogId;
 import io.synod.submission.CallBatcher;
 import java.lang.reflect.Method;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +42,15 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     }
 
     private static final long CLOSE_MILLIS_MAX = 1_000;
-    private static final long LOOK_MILLIS = 5;
+    private static final long LOOK_MILLIS = 1;
     private static final long LOCK_MILLIS = 100;
+    private static final Duration SNAPSHOT_MAX = Duration.ofSeconds(30);
+    private static final long SNAPSHOT_BYTES_A_SECOND_MIN = 5L << 20;
 
     private final ObjectCopy<T> copy;
     private final MachineEntry layout;
     private final Appender appender;
+    private final ObjectAdmin admin;
     private final long caller = new SecureRandom().nextLong();
     private final CopyRunner runner;
     private final CopyMachine machine;
@@ -58,21 +64,21 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private volatile @Nullable Call lastWithNext;
 
     /**
-     * Starts the threads that bring the copy up to date. The local log must be that of the appender's node.
+     * Starts to bring the copy up to date. The host must use the appender's node.
      *
      * @throws IllegalArgumentException if the name is empty or too long
      */
-    public ReplicatedObject(String name, ObjectCopy<T> copy, Appender appender, LocalLog local, Learners learners) {
+    ReplicatedObject(String name, ObjectCopy<T> copy, Appender appender, CopyHost host, ObjectAdmin admin) {
+        this.admin = admin;
         this.copy = copy;
         this.layout = new MachineEntry(name);
         this.appender = appender;
-        this.runner = new CopyRunner(name, caller, copy, appender.deadlineNanos(),
-                new Notices(name, caller, appender)::submit, appender::presentLog, local.readPoints()::ask, local,
-                learners);
+        this.runner = new CopyRunner(name, caller, copy, host);
         this.machine = runner.machine();
         this.calls = runner.calls();
-        ReadBarrier barrier = new ReadBarrier(local.readPoints()::ask, calls.progress(), System::nanoTime,
-                CompletableFuture.delayedExecutor(ReadBarrier.AGAIN_NANOS, TimeUnit.NANOSECONDS));
+        ReadBarrier barrier = new ReadBarrier(() -> host.askPoint(name), calls.progress(), System::nanoTime,
+                CompletableFuture.delayedExecutor(ReadBarrier.AGAIN_NANOS, TimeUnit.NANOSECONDS,
+                        host.threads().ticking()));
         this.turns = new CallBatcher<>(barrier::pass, this::submitTurn);
         runner.start();
     }
@@ -216,6 +222,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             throw new UnsupportedOperationException(method.getName() + " is a command; call() runs it");
         }
         requireUsable();
+        machine.onQueried();
         if (linearizable) {
             awaitCurrent();
         }
@@ -238,6 +245,12 @@ public final class ReplicatedObject<T> implements AutoCloseable {
 
     /** Waits until the copy has every command that returned before. */
     private void awaitCurrent() {
+        awaitOpen();
+        await(turns.ask());
+    }
+
+    /** Waits until the copy has loaded its state, and the commands before this call are on their way. */
+    private void awaitOpen() {
         appender.submitAll();
         if (!calls.gate().isOpen()) {
             CompletableFuture<Boolean> open = new CompletableFuture<>();
@@ -248,7 +261,6 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             }
             await(open);
         }
-        await(turns.ask());
     }
 
     /** A command may never give the lock back, so the wait ends when the copy says so. An interrupt does not end it. */
@@ -298,6 +310,22 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         requireUsable();
         awaitCurrent();
         await(callMachine(CopyMachine::requestActivation));
+    }
+
+    /**
+     * Has some copy store a snapshot, and returns its instance.
+     *
+     * @throws Failure if learners have none in time
+     */
+    public long snapshot() {
+        requireUsable();
+        awaitOpen();
+        try {
+            return admin.snapshot(SNAPSHOT_MAX.plusSeconds(machine.object().bytes() / SNAPSHOT_BYTES_A_SECOND_MIN));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure.OutcomeUnknown("interrupted while waiting; a snapshot may still be stored");
+        }
     }
 
     /**
@@ -355,30 +383,50 @@ public final class ReplicatedObject<T> implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (closed.getAndSet(true)) {
-            return;
-        }
-        Call last = lastWithNext;
-        if (last != null && !last.isDone()) {
-            appender.submitAll();
-            last.handle((result, thrown) -> true).completeOnTimeout(false, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .join();
-        }
-        if (calls.gate().isOpen() && !runner.isApplying()) {
-            leaveSnapshot();
-            runner.tell(CopyMachine::sayFarewell);
-        }
-        runner.close();
+        closeAll(List.of(this));
     }
 
-    private void leaveSnapshot() {
-        runner.tell(CopyMachine::prepareToClose);
-        appender.submitAll();
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS_MAX);
-        while (runner.ask(CopyMachine::isSnapshotPending) && System.nanoTime() - end < 0
-                && !Thread.currentThread().isInterrupted()) {
-            runner.wake();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+    /** Closes copies side by side, so that their waits do not add up. */
+    static void closeAll(List<? extends ReplicatedObject<?>> objects) {
+        List<ReplicatedObject<?>> closing = new ArrayList<>(objects);
+        closing.removeIf(object -> object.closed.getAndSet(true));
+        awaitEach(closing, ReplicatedObject::hasSentAll);
+        List<ReplicatedObject<?>> parting =
+                closing.stream().filter(object -> object.calls.gate().isOpen() && !object.runner.isApplying()).toList();
+        parting.forEach(object -> object.runner.tell(CopyMachine::prepareToClose));
+        awaitEach(parting, ReplicatedObject::hasLeftSnapshot);
+        parting.forEach(object -> object.runner.tell(CopyMachine::sayFarewell));
+        closing.forEach(object -> object.runner.beginToClose());
+        awaitEach(closing, object -> object.runner.hasEnded());
+        closing.forEach(object -> object.runner.abandonSnapshot());
+    }
+
+    /** Waits until all copies have got somewhere, or until none has for a second. */
+    private static void awaitEach(List<ReplicatedObject<?>> objects, Predicate<ReplicatedObject<?>> isThere) {
+        List<ReplicatedObject<?>> awaited = new ArrayList<>(objects);
+        long sinceNanos = System.nanoTime();
+        while (!awaited.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            if (awaited.removeIf(isThere)) {
+                sinceNanos = System.nanoTime();
+            } else if (System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS_MAX)) {
+                return;
+            } else {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS + awaited.size() / 20));
+            }
         }
+    }
+
+    private boolean hasSentAll() {
+        Call last = lastWithNext;
+        if (last == null || last.isDone()) {
+            return true;
+        }
+        appender.submitAll();
+        return false;
+    }
+
+    private boolean hasLeftSnapshot() {
+        runner.wake();
+        return !runner.ask(CopyMachine::isSnapshotPending);
     }
 }

@@ -38,6 +38,8 @@ final class Rollout {
     private final Consumer<CopyEffect> out;
     /** Holds the numbers of the calls that wait for the activation. */
     private final List<Long> requests = new ArrayList<>();
+    /** Holds the operators who wait for the activation. */
+    private final List<Long> operators = new ArrayList<>();
     private State state = State.IDLE;
     private long dueNanos;
     private long retryNanos = RETRY_NANOS_MIN;
@@ -49,6 +51,8 @@ final class Rollout {
     /** The newest objection to any proposal of this copy stands at this instance. */
     private long objectedAt;
 
+    private String objector = "";
+
     Rollout(boolean isAutomatic, long nowNanos, Consumer<CopyEffect> out) {
         this.out = out;
         this.isAutomatic = isAutomatic;
@@ -58,6 +62,17 @@ final class Rollout {
     /** Takes a call that asks for the activation. The call fails if the activation is refused. */
     void request(long number) {
         requests.add(number);
+    }
+
+    /** Takes an operator's request for the activation. The operator is told the outcome through the log. */
+    void requestFor(long operator) {
+        operators.add(operator);
+    }
+
+    private void tellOperators(Notice.ActivationAnswer.Kind outcome, String why) {
+        operators.forEach(
+                operator -> out.accept(new CopyEffect.Submit(new Notice.ActivationAnswer(operator, outcome, 0, why))));
+        operators.clear();
     }
 
     /** Returns whether calls should wait, since the version may be activated in a moment. */
@@ -77,8 +92,9 @@ final class Rollout {
         if (!isAhead) {
             requests.forEach(number -> out.accept(new CopyEffect.Answer(number, new CallResult(null, null))));
             requests.clear();
+            tellOperators(Notice.ActivationAnswer.Kind.ACTIVATED, "");
             state = State.IDLE;
-        } else if (state == State.IDLE && (!requests.isEmpty() || isAutomatic && isDue)) {
+        } else if (state == State.IDLE && (!requests.isEmpty() || !operators.isEmpty() || isAutomatic && isDue)) {
             enter(State.PROPOSED, nowNanos + LOST_NANOS);
             return Step.PROPOSE;
         } else if (state == State.AWAITING_OBJECTIONS && isDue) {
@@ -124,7 +140,7 @@ final class Rollout {
             enter(State.CAUGHT_UP, dueNanos);
         }
         if (isObjected) {
-            onObjection(objectedAt, nowNanos);
+            onObjection(objectedAt, objector, nowNanos);
         }
     }
 
@@ -145,12 +161,15 @@ final class Rollout {
     }
 
     /** Says that a copy objects, at an instance, to this copy's proposal. */
-    void onObjection(long instance, long nowNanos) {
+    void onObjection(long instance, String process, long nowNanos) {
+        objector = process;
         objectedAt = instance;
         if (state == State.AWAITING_OBJECTIONS || state == State.CATCHING_UP || state == State.CAUGHT_UP
                 || state == State.TRYING) {
             refuse(new Failure.NotActive(
-                    "a process with an older version still runs a copy; the version is not activated"), nowNanos);
+                    "a process with an older version still runs a copy (" + process
+                            + "); the version is not activated"),
+                    nowNanos);
         }
     }
 
@@ -163,6 +182,8 @@ final class Rollout {
     void refuse(Failure why, long nowNanos) {
         requests.forEach(number -> out.accept(new CopyEffect.Fail(number, why)));
         requests.clear();
+        tellOperators(why instanceof Failure.NotActive ? Notice.ActivationAnswer.Kind.REFUSED
+                : Notice.ActivationAnswer.Kind.UNKNOWN, String.valueOf(why.getMessage()));
         wasRefused = true;
         enter(State.IDLE, nowNanos + retryNanos);
         retryNanos = Math.min(RETRY_NANOS_MAX, 2 * retryNanos);

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when a copy gives learners a snapshot. A snapshot is due after a number of instances or bytes of the log. It
  * is also due each day in which the log grew, because learners drop old values. No snapshot is due if another copy has
- * stored one meanwhile. A snapshot is stored only after it has passed its own check, and the other copies have agreed.
+ * stored one meanwhile, or if learners can tell that the object has not changed. A snapshot is stored only after it has
+ * passed its own check, and the other copies have agreed.
  */
 @Deterministic
 final class SnapshotSchedule {
+
+    static final String NO_HEAP = "the heap is too small for the tables of a walk through the state; raise -Xmx";
 
     private static final long INSTANCES = 100_000;
     private static final long BYTES = 64L << 20;
@@ -22,6 +25,11 @@ final class SnapshotSchedule {
     private static final long LOOK_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Another copy has this long for its snapshot, and this much longer for each byte. */
+    private static final long OTHER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long OTHER_NANOS_A_BYTE = 50;
 
     private enum State {
         /** No snapshot is due. */
@@ -66,10 +74,20 @@ final class SnapshotSchedule {
     private long countedFrom;
     private long bytes;
 
+    /** No later instance has changed the object. It is the greatest number unless learners know that too. */
+    private long changedAt = Long.MAX_VALUE;
+
+    /** Another copy has taken over a snapshot that was due here, at this instance; 0 for none. */
+    private long owedAt;
+
+    /** Another copy may be busy with its snapshot until this time. */
+    private long otherUntilNanos;
+
     /** These fields describe the question or the snapshot that is under way. */
     private long pendingInstance;
 
     private boolean wasMuch;
+    private boolean pendingOwed;
     private LogId pendingLog = LogId.UNKNOWN;
     private ObjectMachine.@Nullable Saved pendingState;
     private Verdict verdict = Verdict.OPEN;
@@ -82,6 +100,7 @@ final class SnapshotSchedule {
         share = 1 + random.nextDouble() / 2;
         pausedUntilNanos = nowNanos;
         completedNanos = nowNanos;
+        otherUntilNanos = nowNanos;
         // The first question is due at once, or a series of short processes would never store a snapshot.
         lookNanos = nowNanos;
     }
@@ -108,8 +127,39 @@ final class SnapshotSchedule {
         unsavedBytes = 0;
     }
 
-    /** Counts the bytes of a value of the log. */
-    void read(int count) {
+    /** Says that this copy takes no snapshot beside the one that another copy takes at an instance. */
+    void leftToOther(long at, int snapshotBytes, long nowNanos) {
+        otherUntilNanos = nowNanos + OTHER_NANOS + snapshotBytes * OTHER_NANOS_A_BYTE;
+        if (isDue(nowNanos)) {
+            owedAt = at;
+            isRequired = false;
+            state = State.IDLE;
+        }
+    }
+
+    /** Asks learners whether they have the snapshot that was left to another copy, once that copy has had its time. */
+    void lookIfOwed(long nowNanos) {
+        if (owedAt != 0 && state == State.IDLE && nowNanos - otherUntilNanos >= 0) {
+            state = State.LOOKING;
+            pendingInstance = owedAt;
+            pendingOwed = true;
+            owedAt = 0;
+            out.accept(new CopyEffect.AskNewestSnapshot());
+        }
+    }
+
+    /** Says what learners know of the object's last change; {@link Long#MAX_VALUE} if they know nothing. */
+    void onHistory(long lastChange) {
+        changedAt = lastChange;
+    }
+
+    /** Says that an instance has changed the object. */
+    void changed(long at) {
+        changedAt = Math.max(changedAt, at);
+    }
+
+    /** Counts bytes of the log. */
+    void read(long count) {
         bytes += count;
     }
 
@@ -145,6 +195,7 @@ final class SnapshotSchedule {
         if (state == State.IDLE && !isRequired && last > instance && maybeDue(last, nowNanos)) {
             state = State.LOOKING;
             isPutOff = false;
+            pendingOwed = false;
             pendingInstance = last;
             wasMuch = bytes >= share * BYTES;
             lookLater(nowNanos);
@@ -159,8 +210,9 @@ final class SnapshotSchedule {
             isPutOff = true;
         }
         completedNanos = nowNanos;
-        return nowNanos - pausedUntilNanos >= 0
-                && (last - instance >= share * INSTANCES || bytes >= share * BYTES || nowNanos - lookNanos >= 0);
+        boolean hasGrown = changedAt > instance && (last - instance >= share * INSTANCES || bytes >= share * BYTES);
+        return nowNanos - pausedUntilNanos >= 0 && nowNanos - otherUntilNanos >= 0
+                && (hasGrown || nowNanos - lookNanos >= 0);
     }
 
     private void lookLater(long nowNanos) {
@@ -173,12 +225,20 @@ final class SnapshotSchedule {
         state = State.IDLE;
         if (newest == null) {
             instance = pendingInstance;
-        } else if (newest.instance() == 0 || pendingInstance - newest.instance() >= INSTANCES / 2
-                || wasMuch && newest.instance() <= instance || newest.age().toMillis() >= AGE_MILLIS) {
+        } else if (isOutdated(newest)) {
             state = State.DUE;
         } else {
             instance = newest.instance();
         }
+    }
+
+    private boolean isOutdated(SnapshotStore.Newest newest) {
+        if (pendingOwed) {
+            return newest.instance() < pendingInstance;
+        }
+        return newest.instance() == 0 || newest.instance() < changedAt
+                && (pendingInstance - newest.instance() >= INSTANCES / 2 || wasMuch && newest.instance() <= instance
+                        || newest.age().toMillis() >= AGE_MILLIS);
     }
 
     /** Begins a snapshot at the check of an instance. Returns false if the snapshot must wait for a later check. */
@@ -225,6 +285,12 @@ final class SnapshotSchedule {
         }
     }
 
+    /** Says that the check of an instance is repeated, so that a snapshot of that instance must be taken again. */
+    void onDisputed(long at) {
+        isRequired |= at == pendingInstance && (state == State.TAKING || state == State.VERIFIED);
+        onVerdict(at, false);
+    }
+
     /** Says that all checks were given up. */
     void abandon() {
         onVerdict(pendingInstance, false);
@@ -237,14 +303,23 @@ final class SnapshotSchedule {
         state = verdict == Verdict.RIGHT ? State.STORING : State.IDLE;
         if (state == State.STORING) {
             out.accept(new CopyEffect.StoreSnapshot(pendingLog, pendingInstance, Objects.requireNonNull(pendingState)));
+        } else {
+            dropPendingState();
         }
-        pendingState = null;
+    }
+
+    private void dropPendingState() {
+        if (pendingState != null) {
+            pendingState.spool().close();
+            pendingState = null;
+        }
     }
 
     /** Says that a learner has taken the snapshot. */
     void onStored(long nowNanos) {
         status.clear(CopyStatus.Concern.SNAPSHOTS);
         state = State.IDLE;
+        dropPendingState();
         instance = pendingInstance;
         pauseNanos = RETRY_NANOS;
         lookLater(nowNanos);
@@ -258,7 +333,7 @@ final class SnapshotSchedule {
 
     private void tryLater(long nowNanos) {
         state = State.IDLE;
-        pendingState = null;
+        dropPendingState();
         isRequired = true;
         pausedUntilNanos = nowNanos + pauseNanos;
         pauseNanos = Math.min(LOOK_NANOS, 2 * pauseNanos);

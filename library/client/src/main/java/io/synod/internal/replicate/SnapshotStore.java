@@ -3,14 +3,21 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.state.Spool;
+import io.synod.learner.ObjectHistory;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -36,23 +43,59 @@ public final class SnapshotStore {
      * @param instance the state holds every command up to this instance
      * @param isOfFormerFormat whether a library without versions has stored it, under the object's own name
      */
-    public record Snapshot(LogId log, long instance, byte[] bytes, boolean isOfFormerFormat) {
+    public record Snapshot(LogId log, long instance, Spool bytes, boolean isOfFormerFormat) {
 
         /** Returns whether an operator stored this snapshot to say that the object had no commands before. */
         boolean isOfNewObject() {
-            return bytes.length <= NEW_OBJECT.length() + "\r\n".length()
-                    && new String(bytes, StandardCharsets.UTF_8).strip().equals(NEW_OBJECT);
+            return bytes.size() <= NEW_OBJECT.length() + "\r\n".length()
+                    && new String(bytes.read(0, bytes.size()), StandardCharsets.UTF_8).strip().equals(NEW_OBJECT);
+        }
+
+        /** @throws IllegalArgumentException if the bytes are no checkpoint of an object */
+        ObjectLayout.Reader contents() {
+            return new ObjectLayout.Reader((position, length) -> Bytes.wrap(bytes.read(position, length)),
+                    bytes.size());
         }
     }
 
     /**
-     * What a copy begins with.
+     * What a copy begins with. Closing it frees the snapshot's bytes.
      *
      * @param snapshot null if there is none, and the log alone makes the state
      * @param skips the positions of the entries that it passes over
      * @param areDiskless whether the learners have no disks, and so keep no snapshots
+     * @param history what spares the copy a part of the log (rule O5); null if nothing does
      */
-    public record Found(@Nullable Snapshot snapshot, Set<String> skips, boolean areDiskless) {}
+    public record Found(@Nullable Snapshot snapshot, Set<String> skips, boolean areDiskless,
+            @Nullable ObjectHistory history) implements AutoCloseable {
+
+        /** Returns the last instance that the copy need not read; 0 for none. */
+        public long through() {
+            if (snapshot != null) {
+                return history == null || history.changedAt() > snapshot.instance() ? snapshot.instance()
+                        : Math.max(snapshot.instance(), history.instance());
+            }
+            if (history == null) {
+                return 0;
+            }
+            return history.createdAt() == 0 ? history.instance() : history.createdAt() - 1;
+        }
+
+        /** Returns the log that {@link #through} counts in; unknown if the copy reads any log from its beginning. */
+        LogId log() {
+            if (snapshot != null) {
+                return snapshot.log();
+            }
+            return history == null || through() == 0 ? LogId.UNKNOWN : history.log();
+        }
+
+        @Override
+        public void close() {
+            if (snapshot != null) {
+                snapshot.bytes().close();
+            }
+        }
+    }
 
     /**
      * The newest snapshot that learners have.
@@ -89,15 +132,32 @@ public final class SnapshotStore {
             return this;
         }
 
-        SnapshotCalls.@Nullable Loaded load() throws IOException, InterruptedException {
-            return holder == null ? null : holder.loadSnapshot(checkpoint, newest.instance());
+        /** Loads the newest checkpoint; returns null if there is none. */
+        @Nullable
+        Snapshot load(Supplier<Spool> spools, boolean isOfFormerFormat) throws IOException, InterruptedException {
+            if (holder == null) {
+                return null;
+            }
+            Spool spool = spools.get();
+            Snapshot loaded = null;
+            try {
+                LogId log = holder.loadSnapshot(checkpoint, newest.instance(), spool.appending());
+                loaded = new Snapshot(log, newest.instance(), spool, isOfFormerFormat);
+                return loaded;
+            } catch (Spool.FileException e) {
+                throw new IOException(e.getMessage(), e);
+            } finally {
+                if (loaded == null) {
+                    spool.close();
+                }
+            }
         }
     }
 
     /** Says how an upload waits. The simulation has no threads, and waits in its own time. */
     public interface Waiting {
 
-        /** Waits on virtual threads. */
+        /** Waits on threads that do not depend on the carriers of virtual threads. */
         Waiting THREADS = new Waiting() {
             @Override
             public void sleep(long millis) throws InterruptedException {
@@ -106,7 +166,8 @@ public final class SnapshotStore {
 
             @Override
             public List<String> sideBySide(List<Callable<String>> tasks) throws InterruptedException {
-                try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                try (ExecutorService threads = Executors
+                        .newThreadPerTaskExecutor(Thread.ofPlatform().name("synod-upload").daemon().factory())) {
                     return threads.invokeAll(tasks).stream().map(task -> task.state() == Future.State.SUCCESS
                             ? task.resultNow() : String.valueOf(task.exceptionNow().getMessage())).toList();
                 }
@@ -121,17 +182,21 @@ public final class SnapshotStore {
 
     private final Supplier<? extends List<? extends SnapshotCalls>> learners;
     private final Waiting waiting;
+    private final Supplier<Spool> spools;
     private final String name;
     private final String snapshots;
     private final String skips;
     private volatile boolean areDiskless;
 
-    public SnapshotStore(Learners learners, String name) {
-        this(learners::all, name, Waiting.THREADS);
+    /** @param spools gives an empty spool for each snapshot that is loaded */
+    public SnapshotStore(Learners learners, String name, Supplier<Spool> spools) {
+        this(learners::all, name, Waiting.THREADS, spools);
     }
 
     /** @param learners gives the present learners, of which there is at least one */
-    public SnapshotStore(Supplier<? extends List<? extends SnapshotCalls>> learners, String name, Waiting waiting) {
+    public SnapshotStore(Supplier<? extends List<? extends SnapshotCalls>> learners, String name, Waiting waiting,
+            Supplier<Spool> spools) {
+        this.spools = spools;
         this.learners = learners;
         this.waiting = waiting;
         this.name = name;
@@ -142,41 +207,81 @@ public final class SnapshotStore {
     /**
      * Returns the newest snapshot that any learner has.
      *
+     * @param clientLog the log that the client's node is in; may be unknown
      * @throws IOException if a learner that may have a snapshot does not answer
-     * @throws Failure.LogGone if there is no snapshot, and the beginning of the log is gone
+     * @throws Failure.LogGone if there is no snapshot, and a part of the log is gone that may have changed the object
      */
-    public Found newest() throws IOException, InterruptedException {
+    public Found newest(LogId clientLog) throws IOException, InterruptedException {
         Answers first = askAll().requireAny();
         Answers answers = first.holder == null ? ask(first.answering, name).requireAny() : first;
-        SnapshotCalls.Loaded loaded = answers.load();
         Set<String> skipped = skips(first.answering);
-        if (loaded != null) {
-            return new Found(
-                    new Snapshot(loaded.log(), answers.newest.instance(), loaded.state(), first.holder == null),
-                    skipped, areDiskless);
+        ObjectHistory known = history(first.answering, clientLog, answers);
+        // A learner that a recovery has left out knows instances that the cluster's log lacks.
+        ObjectHistory history = known != null && known.log().equals(clientLog) ? known : null;
+        Snapshot snapshot = answers.load(spools, first.holder == null);
+        if (snapshot != null) {
+            return new Found(snapshot, skipped, areDiskless,
+                    history != null && history.log().equals(snapshot.log()) ? history : null);
         }
-        if (isLogWhole()) {
-            return new Found(null, skipped, areDiskless);
-        }
+        long retained = firstRetained();
         String silent = first.silent == null ? answers.silent : first.silent;
+        Found fromCreation = new Found(null, skipped, areDiskless, history);
+        boolean isCreationKnown = history != null && (history.past() == ObjectHistory.Past.NONE
+                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && retained > 1);
+        if (isCreationKnown && retained <= fromCreation.through() + 1) {
+            return fromCreation;
+        }
+        if (retained <= 1) {
+            return new Found(null, skipped, areDiskless, null);
+        }
         if (silent != null) {
             throw new IOException("it is not known whether there is a snapshot of '" + name + "': " + silent);
         }
-        boolean kept = first.diskless == 0;
-        // Only a person can tell an object that is new from one whose snapshots were lost.
-        throw new Failure.LogGone(
+        // Retention may also have passed the instance of the learner's answer meanwhile.
+        if (known != null && (history == null || isCreationKnown && history.createdAt() == 0)) {
+            throw new IOException("it is not known yet whether '" + name + "' is new in the cluster's log");
+        }
+        throw gone(first.diskless == 0, history == null ? null : history.past());
+    }
+
+    /** @param past null below protocol level 4 */
+    private Failure gone(boolean kept, ObjectHistory.@Nullable Past past) throws IOException, InterruptedException {
+        String advice = "";
+        // Only a person can tell an object that is new from one whose snapshots were lost before level 4.
+        if (past == ObjectHistory.Past.UNKNOWN) {
+            advice = ". The log began below protocol level 4. If the object is new, check that 'synod objects' lists"
+                    + " all objects that you have used, and run 'synod objects confirm --yes' once for this log";
+        } else if (kept) {
+            advice = (past == null ? ". If the object is new, declare that once"
+                    : ". To let the object begin anew, say so")
+                    + " with this call: " + learners.get().getFirst().howToStore(name, NEW_OBJECT);
+        }
+        return new Failure.LogGone(
                 "the beginning of the log is not retained any more, and there is no snapshot of '" + name
                         + (kept ? "'" : "', since learners keep none (paxos.learner.storage=memory)")
-                        + ": the object's state cannot be rebuilt"
-                        + (kept ? ". If the object is new, declare that once with this call: "
-                                + learners.get().getFirst().howToStore(name, NEW_OBJECT) : ""));
+                        + ": the object's state cannot be rebuilt" + advice);
+    }
+
+    /** Returns what the learner that is furthest knows of the object, in the client's log if any learner is in it. */
+    private @Nullable ObjectHistory history(List<SnapshotCalls> asked, LogId clientLog, Answers answers)
+            throws InterruptedException {
+        List<ObjectHistory> known = new ArrayList<>();
+        for (SnapshotCalls learner : asked) {
+            try {
+                Optional.ofNullable(learner.historyOf(name)).ifPresent(known::add);
+            } catch (IOException e) {
+                answers.silent = learner + ": " + e;
+            }
+        }
+        return known.stream().max(Comparator.comparing((ObjectHistory one) -> one.log().equals(clientLog))
+                .thenComparingLong(ObjectHistory::instance)).orElse(null);
     }
 
     /** Returns the positions of the entries that operators have had skipped, as some learners know them. */
     Set<String> skips(List<? extends SnapshotCalls> asked) throws IOException, InterruptedException {
-        SnapshotCalls.Loaded listed = ask(asked, skips).requireAny().load();
-        return listed == null ? Set.of()
-                : Set.copyOf(new String(listed.state(), StandardCharsets.UTF_8).lines().toList());
+        Snapshot listed = ask(asked, skips).requireAny().load(Spool::inHeap, false);
+        return listed == null ? Set.of() : Set.copyOf(
+                new String(listed.bytes.read(0, listed.bytes.size()), StandardCharsets.UTF_8).lines().toList());
     }
 
     /** Asks learners for the newest snapshot; null if they keep none. */
@@ -216,18 +321,17 @@ public final class SnapshotStore {
         return answers;
     }
 
-    /** Returns whether a learner still has the log from its first instance on. */
-    private boolean isLogWhole() throws InterruptedException {
+    /** Returns the first instance that any answering learner still has; the greatest number if none answers. */
+    private long firstRetained() throws InterruptedException {
+        long first = Long.MAX_VALUE;
         for (SnapshotCalls learner : learners.get()) {
             try {
-                if (learner.firstInstance() <= 1) {
-                    return true;
-                }
+                first = first <= 1 ? first : Math.min(first, learner.firstInstance());
             } catch (IOException ignored) {
                 // Another learner may have the whole log.
             }
         }
-        return false;
+        return first;
     }
 
     /**
@@ -235,8 +339,10 @@ public final class SnapshotStore {
      *
      * @throws IOException if none takes it
      */
-    public void store(LogId log, long instance, byte[] state) throws IOException, InterruptedException {
-        storeAtAll(snapshots, log, instance, ObjectLayout.checkpointOf(state));
+    public void store(LogId log, long instance, Spool state) throws IOException, InterruptedException {
+        byte[] header = ObjectLayout.header(state.size());
+        storeAtAll(snapshots, log, instance, new SnapshotCalls.Upload(header.length + (long) state.size(),
+                () -> new SequenceInputStream(new ByteArrayInputStream(header), state.reading(0, state.size()))));
     }
 
     /**
@@ -245,11 +351,12 @@ public final class SnapshotStore {
      * @throws IOException if none takes them
      */
     void storeSkips(LogId log, long instance, Set<String> positions) throws IOException, InterruptedException {
-        storeAtAll(skips, log, instance, String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8));
+        storeAtAll(skips, log, instance,
+                SnapshotCalls.Upload.of(String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Learners are called side by side, so that one which is silent delays no other. */
-    private void storeAtAll(String checkpoint, LogId log, long instance, byte[] bytes)
+    private void storeAtAll(String checkpoint, LogId log, long instance, SnapshotCalls.Upload bytes)
             throws IOException, InterruptedException {
         List<Callable<String>> calls = learners.get().stream()
                 .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, log, instance, bytes)).toList();
@@ -260,10 +367,11 @@ public final class SnapshotStore {
     }
 
     /** Returns why a learner has not taken a checkpoint; empty if it has. */
-    private String storeAt(SnapshotCalls learner, String checkpoint, LogId log, long instance, byte[] bytes)
+    private String storeAt(SnapshotCalls learner, String checkpoint, LogId log, long instance,
+            SnapshotCalls.Upload bytes)
             throws InterruptedException {
         String refusal = "";
-        // A copy may be ahead of a learner for a moment, and a learner stores one checkpoint at a time.
+        // A copy may be ahead of a learner for a moment, and a learner stores only a few checkpoints at a time.
         for (long pauseMillis : new long[] {0, 20, 100, 400}) {
             waiting.sleep(pauseMillis);
             try {

@@ -1,5 +1,7 @@
 package io.synod.internal.replicate;
 
+import io.synod.internal.state.Spool;
+
 /**
  * Runs the application's code for a {@link CopyMachine}. That code may take long or never return, so a shell with
  * threads carries out the effects so far, and lets other threads call the machine meanwhile. The machine therefore
@@ -17,4 +19,9 @@ public interface StateAccess {
      *     call has returned, or has come here again, because the machine may yet come to doubt the change
      */
     void run(boolean changes, Runnable code);
+
+    /** Returns an empty spool for a snapshot of the state. */
+    default Spool newSpool() {
+        return Spool.inHeap();
+    }
 }

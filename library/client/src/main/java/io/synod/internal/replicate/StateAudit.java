@@ -44,7 +44,11 @@ final class StateAudit {
         hasTried = true;
         failure = null;
         try {
-            machine.save().check().run();
+            ObjectMachine.Saved saved = machine.saveIfAtMost(BYTES_MAX);
+            hasTried = saved != null;
+            if (saved != null) {
+                saved.check().run();
+            }
         } catch (RuntimeException e) {
             failure = e;
         } finally {

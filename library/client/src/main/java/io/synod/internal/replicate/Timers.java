@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,10 @@ final class Timers {
                 put(new Timer(timer.key, timer.setMillis, timer.dueMillis, timer.sequence, command));
             }
         }
+    }
+
+    void forEachCommand(Consumer<byte[]> action) {
+        byTime.forEach(timer -> action.accept(timer.command));
     }
 
     /** Returns a hash of the keys and their order. */

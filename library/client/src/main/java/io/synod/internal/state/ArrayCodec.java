@@ -24,7 +24,7 @@ final class ArrayCodec extends SharedCodec {
         out.writeNumber(length);
         out.deeper(() -> {
             for (int i = 0; i < length; i++) {
-                codec.write(Array.get(value, i), out);
+                codec.write(get(value, i), out);
             }
         });
     }
@@ -38,9 +38,29 @@ final class ArrayCodec extends SharedCodec {
                 existing != null && Array.getLength(existing) == length ? existing : Array.newInstance(element, length);
         in.made(at, array);
         for (int i = 0; i < length; i++) {
-            Array.set(array, i, codec.read(in, null));
+            set(array, i, codec.read(in, null));
         }
         return array;
+    }
+
+    /** Reflection takes ten times as long for an element. */
+    private static @Nullable Object get(Object array, int index) {
+        return switch (array) {
+            case Object[] objects -> objects[index];
+            case long[] longs -> longs[index];
+            case int[] ints -> ints[index];
+            case double[] doubles -> doubles[index];
+            default -> Array.get(array, index);
+        };
+    }
+
+    private static void set(Object array, int index, @Nullable Object element) {
+        switch (array) {
+            case long[] longs when element instanceof Long number -> longs[index] = number;
+            case int[] ints when element instanceof Integer number -> ints[index] = number;
+            case double[] doubles when element instanceof Double number -> doubles[index] = number;
+            default -> Array.set(array, index, element);
+        }
     }
 
     @Override
@@ -53,7 +73,7 @@ final class ArrayCodec extends SharedCodec {
         return value == null ? 0 : print.ofParts(value, () -> {
             long hash = 1;
             for (int i = 0; i < Array.getLength(value); i++) {
-                hash = Mixing.mix(codec.hash(Array.get(value, i), print))
+                hash = Mixing.mix(codec.hash(get(value, i), print))
                         + (print.ignoresOrder() ? hash : Mixing.mix(hash));
             }
             return hash;

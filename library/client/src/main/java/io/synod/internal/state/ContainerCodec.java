@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SequencedCollection;
 import java.util.SequencedMap;
@@ -34,6 +35,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,9 @@ final class ContainerCodec extends SharedCodec {
             Map.entry(ConcurrentMap.class, ConcurrentHashMap.class),
             Map.entry(ConcurrentNavigableMap.class, ConcurrentSkipListMap.class),
             Map.entry(SequencedMap.class, LinkedHashMap.class));
+
+    /** Within an element of a drained container, smaller containers are simply dropped with that element. */
+    private static final int NESTED_DRAINED_COUNT_MIN = 1_024;
 
     private final Class<?> type;
 
@@ -139,9 +144,73 @@ final class ContainerCodec extends SharedCodec {
         Object shown = lacksComparator ? StoredOrder.of(container)
                 : form.isUnmodifiable() ? form.unmodifiable(container) : container;
         in.made(at, shown);
+        // Nothing that is read later can change where an immutable element belongs.
+        boolean isPlacedAtOnce = container instanceof List || codecs.getFirst().stored().isImmutable();
+        if (isPlacedAtOnce && in.mayDrain(count)) {
+            drain(shown, count, in);
+        } else if (isPlacedAtOnce && own == null && (form.sorting() & Sorting.OWN) == 0 && !in.shuffles()
+                && container.getClass() != ContainerForm.FIXED_SIZE) {
+            readInto(container, count, in);
+        } else {
+            readThenFill(container, form, count, in);
+        }
+        return shown;
+    }
+
+    /** Hashes the elements and drops them. An element that is part of a cycle is kept until it is complete. */
+    private void drain(Object standIn, int count, StateReader in) {
+        Fingerprint print = Objects.requireNonNull(in.draining());
+        References references = Objects.requireNonNull(in.references());
+        boolean ordered = isHashedInOrder(standIn, print);
+        List<@Nullable Object[]> kept = new ArrayList<>();
+        long hash = 1;
+        int before = in.drainOnlyFrom(NESTED_DRAINED_COUNT_MIN);
+        for (int i = 0; i < count; i++) {
+            long unfinished = references.unfinished();
+            Object first = codecs.getFirst().read(in, null);
+            Object second = codecs.size() == 2 ? codecs.get(1).read(in, null) : null;
+            if (references.unfinished() == unfinished && (!ordered || kept.isEmpty())) {
+                hash = add(hash, ordered, hashOf(first, second, print));
+                print.visitAll();
+            } else {
+                kept.add(new @Nullable Object[] {first, second});
+            }
+        }
+        in.resumeDraining(before);
+        long ofDropped = hash;
+        print.standsFor(standIn, () -> {
+            long all = ofDropped;
+            for (@Nullable Object[] element : kept) {
+                all = add(all, ordered, hashOf(element[0], element[1], print));
+            }
+            return all;
+        });
+    }
+
+    @SuppressWarnings("unchecked") // the elements are of the types that the codecs are made for
+    private void readInto(Object container, int count, StateReader in) {
+        StateCodec first = codecs.getFirst();
+        if (container instanceof Map<?, ?> map) {
+            StateCodec second = codecs.get(1);
+            map.clear();
+            for (int i = 0; i < count; i++) {
+                ((Map<@Nullable Object, @Nullable Object>) map).put(first.read(in, null), second.read(in, null));
+            }
+        } else if (container instanceof Collection<?> collection) {
+            collection.clear();
+            for (int i = 0; i < count; i++) {
+                ((Collection<@Nullable Object>) collection).add(first.read(in, null));
+            }
+        }
+    }
+
+    private void readThenFill(Object container, ContainerForm form, int count, StateReader in) {
         References references = in.references();
         long unfinished = references == null ? 0 : references.unfinished();
+        // Elements may be compared by what they hold.
+        int before = in.drainOnlyFrom(Integer.MAX_VALUE);
         List<@Nullable Object[]> elements = readElements(count, in);
+        in.resumeDraining(before);
         if (!form.isOrdered()) {
             shuffle(container, elements, in);
         }
@@ -153,7 +222,6 @@ final class ContainerCodec extends SharedCodec {
         } else {
             fill(container, elements);
         }
-        return shown;
     }
 
     private List<@Nullable Object[]> readElements(int count, StateReader in) {
@@ -263,18 +331,35 @@ final class ContainerCodec extends SharedCodec {
 
     @Override
     long hash(@Nullable Object value, Fingerprint print) {
-        boolean ordered = !print.ignoresOrder() && !(value instanceof Set) && !(value instanceof Map);
-        return value == null ? 0 : print.ofParts(value, () -> {
-            long hash = 1;
-            for (Object element : elementsOf(value)) {
-                long one = codecs.size() == 2 && element instanceof Map.Entry<?, ?> entry
-                        ? Fingerprint.next(codecs.get(0).hash(entry.getKey(), print),
-                                codecs.get(1).hash(entry.getValue(), print))
-                        : codecs.getFirst().hash(element, print);
-                hash = ordered ? Fingerprint.next(hash, one) : hash + Mixing.mix(one);
-            }
-            return hash;
-        });
+        if (value == null) {
+            return 0;
+        }
+        LongSupplier drained = print.ofDrained(value);
+        return print.ofParts(value, drained != null ? drained : () -> hashElements(value, print));
+    }
+
+    private long hashElements(Object container, Fingerprint print) {
+        boolean ordered = isHashedInOrder(container, print);
+        long hash = 1;
+        for (Object element : elementsOf(container)) {
+            hash = add(hash, ordered, codecs.size() == 2 && element instanceof Map.Entry<?, ?> entry
+                    ? hashOf(entry.getKey(), entry.getValue(), print) : codecs.getFirst().hash(element, print));
+        }
+        return hash;
+    }
+
+    private static boolean isHashedInOrder(Object container, Fingerprint print) {
+        return !print.ignoresOrder() && !(container instanceof Set) && !(container instanceof Map);
+    }
+
+    /** @param second the value of a map's entry; null in a collection */
+    private long hashOf(@Nullable Object first, @Nullable Object second, Fingerprint print) {
+        long hash = codecs.getFirst().hash(first, print);
+        return codecs.size() == 2 ? Fingerprint.next(hash, codecs.get(1).hash(second, print)) : hash;
+    }
+
+    private static long add(long hash, boolean ordered, long element) {
+        return ordered ? Fingerprint.next(hash, element) : hash + Mixing.mix(element);
     }
 
     @Override

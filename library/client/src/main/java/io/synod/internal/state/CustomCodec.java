@@ -40,7 +40,7 @@ final class CustomCodec extends SharedCodec {
 
     @Override
     long hash(@Nullable Object value, Fingerprint print) {
-        return value == null ? 0 : Fingerprint.of(encode(value));
+        return value == null ? 0 : print.of(encode(value));
     }
 
     @Override

@@ -18,6 +18,7 @@ public final class Evolution {
     private final Map<Pair, StateCodec> bound = new HashMap<>();
     private final Set<String> additions = new TreeSet<>();
     private final Set<String> removals = new TreeSet<>();
+    private int extendedTypes;
 
     /**
      * Returns a codec that has this process's values in Java, and the stored version's bytes.
@@ -73,6 +74,15 @@ public final class Evolution {
             }
         }
         return own;
+    }
+
+    /** Counts a record or a class if it has parts that the stored version lacks. */
+    void countIfExtended(List<?> newParts) {
+        extendedTypes += newParts.isEmpty() ? 0 : 1;
+    }
+
+    int extendedTypes() {
+        return extendedTypes;
     }
 
     /** Notes something that only this process has. A new name counts too. */

@@ -2,10 +2,14 @@ package io.synod.internal.state;
 
 import io.synod.protocol.Mixing;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +29,18 @@ public final class Fingerprint {
     private final Nesting nesting = new Nesting(Integer.MAX_VALUE);
     private @Nullable Object root;
     private @Nullable IdentityHashMap<Object, Long> remembered;
-    private @Nullable Set<Object> visited;
+    private @Nullable IdentityTable visited;
     private @Nullable ArrayDeque<LongSupplier> unvisited;
+    private @Nullable List<LongSupplier> atEnd;
+    private @Nullable DistinctSum objects;
+    private @Nullable StateWriter scalars;
+    private @Nullable CRC32C crc;
+
+    /** While containers are drained, only these values can be met twice, and so only they are kept. Otherwise null. */
+    private @Nullable Set<Object> shared;
+
+    /** Holds the empty containers that stand for drained ones, each with what gives its hash. */
+    private @Nullable IdentityHashMap<Object, LongSupplier> drained;
 
     private Fingerprint(boolean ignoresOrder) {
         this.ignoresOrder = ignoresOrder;
@@ -51,7 +65,51 @@ public final class Fingerprint {
     static long ofState(ObjectCodec codec, Object object) {
         Fingerprint print = new Fingerprint(false);
         print.root = object;
-        return print.finish(codec.hashFields(object, print, true));
+        return print.ofRoot(codec);
+    }
+
+    /** Begins the hash of an object that is about to be read by a reader which drains containers. */
+    static Fingerprint draining(Object object) {
+        Fingerprint print = new Fingerprint(false);
+        print.root = object;
+        print.shared = Constructed.identitySet();
+        print.drained = new IdentityHashMap<>();
+        print.visited = new IdentityTable();
+        print.unvisited = new ArrayDeque<>();
+        print.atEnd = new ArrayList<>();
+        return print;
+    }
+
+    /** Returns the hash of the replicated object, which has all its fields by now. */
+    long ofRoot(ObjectCodec codec) {
+        // The remaining values may form cycles, which only end at a value that is kept.
+        shared = null;
+        if (atEnd != null && unvisited != null) {
+            unvisited.addAll(atEnd);
+        }
+        return finish(codec.hashFields(Objects.requireNonNull(root), this, true));
+    }
+
+    /** Says that several references lead to a value which was just read. */
+    void share(Object value) {
+        Objects.requireNonNull(shared).add(value);
+    }
+
+    /** Has an object that each process makes itself counted as such, even if a drained element holds it too. */
+    void visitAtEnd(Object fixed, LongSupplier fields) {
+        var unused = Objects.requireNonNull(visited).putIfAbsent(fixed, 0);
+        Objects.requireNonNull(atEnd).add(fields);
+    }
+
+    /** Has an empty container stand for a drained one. */
+    void standsFor(Object container, LongSupplier hash) {
+        Objects.requireNonNull(drained).put(container, hash);
+    }
+
+    /** Returns what gives the hash of a drained container; null for another container. */
+    @Nullable
+    LongSupplier ofDrained(Object container) {
+        return drained == null ? null : drained.get(container);
     }
 
     /** Returns the hash of a sequence with one more element. */
@@ -59,10 +117,31 @@ public final class Fingerprint {
         return Mixing.mix(Mixing.mix(hash) + element);
     }
 
-    static long of(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        return next(bytes.length, crc.getValue());
+    long of(byte[] bytes) {
+        return of(bytes, bytes.length, crc());
+    }
+
+    /** Returns the hash of a scalar by its stored bytes. */
+    long of(BiConsumer<StateWriter, Object> writer, Object scalar) {
+        if (scalars == null) {
+            scalars = StateWriter.forCopy();
+        }
+        StateWriter out = scalars;
+        writer.accept(out, scalar);
+        return out.takeFingerprint(crc());
+    }
+
+    static long of(byte[] bytes, int length, CRC32C crc) {
+        crc.reset();
+        crc.update(bytes, 0, length);
+        return next(length, crc.getValue());
+    }
+
+    private CRC32C crc() {
+        if (crc == null) {
+            crc = new CRC32C();
+        }
+        return crc;
     }
 
     boolean ignoresOrder() {
@@ -79,8 +158,8 @@ public final class Fingerprint {
      * back here.
      */
     long ofParts(Object value, LongSupplier parts) {
-        if (nesting.depth() < REMEMBERED_FROM_DEPTH) {
-            return nesting.deeper(parts::getAsLong);
+        if (shared == null ? nesting.depth() < REMEMBERED_FROM_DEPTH : !shared.contains(value)) {
+            return nesting.hash(parts);
         }
         if (remembered == null) {
             remembered = new IdentityHashMap<>();
@@ -88,7 +167,7 @@ public final class Fingerprint {
         IdentityHashMap<Object, Long> table = remembered;
         Long known = table.get(value);
         if (known == null) {
-            known = nesting.deeper(parts::getAsLong);
+            known = nesting.hash(parts);
             table.put(value, known);
         }
         return known;
@@ -97,23 +176,31 @@ public final class Fingerprint {
     /** Has the fields of an object counted later, unless that object was met before. */
     void visitLater(Object value, LongSupplier fields) {
         if (visited == null || unvisited == null) {
-            visited = Collections.newSetFromMap(new IdentityHashMap<>());
+            visited = new IdentityTable();
             unvisited = new ArrayDeque<>();
         }
-        if (visited.add(value)) {
+        if (shared != null && !shared.contains(value) || visited.putIfAbsent(value, 0) == IdentityTable.ABSENT) {
             unvisited.add(fields);
         }
     }
 
+    /** Counts the hash of an object's fields. */
+    void count(long ofFields) {
+        if (objects == null) {
+            objects = new DistinctSum();
+        }
+        objects.add(ofFields);
+    }
+
+    /** Counts the objects that wait for {@link #visitLater}, and all that they lead to. */
+    void visitAll() {
+        while (unvisited != null && !unvisited.isEmpty()) {
+            count(unvisited.remove().getAsLong());
+        }
+    }
+
     private long finish(long top) {
-        ArrayDeque<LongSupplier> queue = unvisited;
-        if (queue == null) {
-            return top;
-        }
-        Set<Long> distinct = new HashSet<>();
-        while (!queue.isEmpty()) {
-            distinct.add(queue.remove().getAsLong());
-        }
-        return next(top, distinct.stream().mapToLong(Mixing::mix).sum());
+        visitAll();
+        return objects == null ? top : next(top, objects.sum());
     }
 }

@@ -2,6 +2,7 @@ package io.synod.internal.state;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -30,14 +31,32 @@ final class Nesting {
     }
 
     /** Runs the next level of the walk. */
-    <T> T deeper(Supplier<T> level) {
+    void run(Runnable level) {
+        if (enter()) {
+            level.run();
+        } else {
+            var unused = onAnotherThread(() -> {
+                level.run();
+                return this;
+            });
+        }
+        depth--;
+    }
+
+    /** Runs the next level of a walk that computes a hash. */
+    long hash(LongSupplier level) {
+        long hash = enter() ? level.getAsLong() : onAnotherThread(level::getAsLong);
+        depth--;
+        return hash;
+    }
+
+    /** Returns whether the next level fits into this thread's stack. */
+    private boolean enter() {
         if (++depth > depthMax) {
             throw new IllegalArgumentException(
                     "objects are nested deeper than " + depthMax + ", or refer to themselves in a cycle");
         }
-        T result = depth % ON_OTHER_THREADS == ON_FIRST_THREAD ? onAnotherThread(level) : level.get();
-        depth--;
-        return result;
+        return depth % ON_OTHER_THREADS != ON_FIRST_THREAD;
     }
 
     private static <T> T onAnotherThread(Supplier<T> level) {

@@ -3,6 +3,7 @@ package io.synod.internal.state;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -34,6 +35,7 @@ final class ObjectCodec extends SharedCodec {
 
     private final AtomicReferenceArray<@Nullable Order> orders = new AtomicReferenceArray<>(2);
     private volatile @Nullable Set<Object> shared;
+    private volatile @Nullable Boolean leaf;
     private boolean asked;
 
     /** The fields are added by {@link #resolve}, since an object may hold others of its own type. */
@@ -177,6 +179,10 @@ final class ObjectCodec extends SharedCodec {
                 : Objects.requireNonNullElseGet(fitting,
                         () -> in.isTrial() ? Instances.makeBare(type) : Instances.make(type));
         in.made(at, value);
+        Fingerprint print = in.draining();
+        if (print != null && (head & StateWriter.WITH_FINALS) == 0 && !print.isRoot(value)) {
+            print.visitAtEnd(value, () -> hashFields(value, print, true));
+        }
         if (value != fitting && !in.isTrial()) {
             in.spare(shared());
         }
@@ -192,9 +198,36 @@ final class ObjectCodec extends SharedCodec {
         return value;
     }
 
+    /**
+     * Returns an empty object for a trial, with the constants of an object that each process makes itself. The same
+     * goes for the objects in its final fields. No snapshot has those constants, but they count in the fingerprint
+     * wherever else such an object is held. Any thread may call it, since it reads only final fields.
+     *
+     * @param made holds the empty objects by their models
+     */
+    Object bareLike(Object model, Map<Object, Object> made) {
+        Object bare = Instances.makeBare(type);
+        made.put(model, bare);
+        for (Slot slot : slots) {
+            Object held = slot.field != null && slot.field.isFinal() ? slot.field.get(model) : null;
+            if (slot.field == null || held == null) {
+                continue;
+            }
+            if (isConstant(slot.part, true)) {
+                slot.field.set(bare, held);
+            } else if (slot.codec instanceof ObjectCodec inner && !made.containsKey(held)) {
+                slot.field.set(bare, inner.bareLike(held, made));
+            }
+        }
+        return bare;
+    }
+
     /** Returns what the next value may be read into; null if it is to be made afresh. */
     private static @Nullable Object toFill(StateField field, Object owner, StateReader in) {
-        Object held = in.isTrial() ? null : field.get(owner);
+        // In a trial only the objects of bareLike are filled, which are stored without their constants.
+        boolean isOfTrial = in.isTrial()
+                && !(field.codec() instanceof ObjectCodec && (in.peek() & StateWriter.WITH_FINALS) == 0);
+        Object held = isOfTrial || field.codec().stored().isImmutable() ? null : field.get(owner);
         // Only the existing object has the constants of one that was stored without them.
         return !in.spares(held) || field.codec() instanceof ObjectCodec && (in.peek() & StateWriter.WITH_FINALS) == 0
                 ? held : null;
@@ -238,6 +271,12 @@ final class ObjectCodec extends SharedCodec {
         if (value == null || print.isRoot(value)) {
             return value == null ? 0 : 1;
         }
+        if (isLeaf()) {
+            // Such an object leads to no other, so it may be counted wherever it is met.
+            long ofFields = hashFields(value, print, false);
+            print.count(ofFields);
+            return ofFields;
+        }
         print.visitLater(value, () -> hashFields(value, print, isFixed));
         long hash = 1;
         for (Slot slot : slots) {
@@ -246,6 +285,28 @@ final class ObjectCodec extends SharedCodec {
             }
         }
         return hash;
+    }
+
+    /** Says that an object of this class may be one that each process makes itself, and so may its final fields be. */
+    void mayBeFixed() {
+        if (!Boolean.FALSE.equals(leaf)) {
+            // Such an object is counted only in the way in which it is met first, so it must be remembered.
+            leaf = false;
+            for (Slot slot : slots) {
+                if (slot.field != null && slot.field.isFinal() && slot.codec instanceof ObjectCodec held) {
+                    held.mayBeFixed();
+                }
+            }
+        }
+    }
+
+    private boolean isLeaf() {
+        Boolean known = leaf;
+        if (known == null) {
+            known = slots.stream().allMatch(slot -> slot.field == null || slot.part.requireType().isImmutable());
+            leaf = known;
+        }
+        return known;
     }
 
     /** Returns the hash of all fields that are part of the state. */
@@ -278,6 +339,7 @@ final class ObjectCodec extends SharedCodec {
             bound.slots.add(new Slot(other.parts().get(at), field, field == null ? new SkippedCodec(other.part(at))
                     : evolution.bind(field.codec(), other.part(at), type.getSimpleName() + "." + field.name())));
         }
+        evolution.countIfExtended(bound.additions);
         return bound;
     }
 

@@ -1,8 +1,10 @@
 package io.synod.internal.state;
 
 import java.lang.reflect.Field;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +18,16 @@ public final class ObjectState {
     public static final class Fields {
 
         private final ObjectCodec codec;
+        private final boolean lacksNestedParts;
 
-        private Fields(ObjectCodec codec) {
+        private Fields(ObjectCodec codec, boolean lacksNestedParts) {
             this.codec = codec;
+            this.lacksNestedParts = lacksNestedParts;
+        }
+
+        /** Returns whether this process's code has added something to a record or class within the state. */
+        public boolean lacksNestedParts() {
+            return lacksNestedParts;
         }
 
         public StoredType stored() {
@@ -50,14 +59,15 @@ public final class ObjectState {
     /** @throws IllegalArgumentException if a field cannot be stored and restored */
     public ObjectState(Object object, Declarations declared) {
         this.object = object;
-        this.own = new Fields(new ObjectCodec(object.getClass()));
+        this.own = new Fields(new ObjectCodec(object.getClass()), false);
         this.former = new FormerSnapshots(object, fields);
         try {
             resolve(new StateCodecs(declared));
+            own.codec.mayBeFixed();
             StateWriter out = StateWriter.forFirstSnapshot(madeByConstructor);
             own.codec.writeFixed(object, out);
             initialState = out.toByteArray();
-            requireRestorable(own, new StateReader(initialState), fingerprint(own));
+            requireRestorable(own, new StateReader(initialState), out.referred(), fingerprint(own));
             fields.values().forEach(field -> initials.put(field, initialOf(field)));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
@@ -104,9 +114,11 @@ public final class ObjectState {
      * @throws IllegalArgumentException if a field has changed its type, or a new field holds a part of the older state
      */
     public Fields bind(StoredType stored, Evolution evolution) {
+        int before = evolution.extendedTypes();
         ObjectCodec bound = own.codec.bind(stored, evolution, object.getClass().getSimpleName());
+        bound.mayBeFixed();
         bound.additions().forEach(added -> requireApart(added, bound.additions()));
-        return new Fields(bound);
+        return new Fields(bound, evolution.extendedTypes() - before > (bound.additions().isEmpty() ? 0 : 1));
     }
 
     /**
@@ -126,16 +138,18 @@ public final class ObjectState {
     }
 
     /**
-     * Returns the state without what a version lacks.
+     * Appends the state to a spool, without what a version lacks.
      *
      * @param isLenient whether constants and cases that the version lacks are written. Only this process can read them
      *     then
+     * @return the positions that references lead to
      * @throws IllegalArgumentException if the state cannot be stored
      */
-    public byte[] save(Fields version, boolean isLenient) {
-        StateWriter out = StateWriter.forSnapshot(madeByConstructor, isLenient);
+    public BitSet save(Fields version, boolean isLenient, Spool spool) {
+        StateWriter out = StateWriter.forSnapshot(madeByConstructor, isLenient).into(spool);
         version.codec.writeFixed(object, out);
-        return out.toByteArray();
+        out.flush();
+        return out.referred();
     }
 
     /** Takes over a state. The fields that its version lacks get their initial values. */
@@ -177,20 +191,37 @@ public final class ObjectState {
     /**
      * Reads a state into objects of their own, to see that it comes back as it was. Any thread may call it.
      *
+     * @param referred what {@link #save} has returned
      * @param fingerprint that of the state that was saved
      * @throws IllegalArgumentException if it does not
      */
-    public void requireRestorable(Fields version, StateReader in, long fingerprint) {
-        if (!Instances.canMakeBare(object.getClass())) {
+    public void requireRestorable(Fields version, StateReader in, BitSet referred, long fingerprint) {
+        if (!Instances.canMakeBare(object.getClass())
+                || in.remaining() > Spool.IN_HEAP_BYTES_MAX && comesBackInPieces(version, in, referred, fingerprint)) {
             return;
         }
-        Object trial = Instances.makeBare(object.getClass());
-        readInto(trial, version, in.asTrial());
+        Object trial = version.codec.bareLike(object, new IdentityHashMap<>());
+        readInto(trial, version, in.asTrial(referred, null));
         if (Fingerprint.ofState(version.codec, trial) != fingerprint) {
             throw new IllegalArgumentException(
                     "the state does not come back as it was: a record's constructor or a codec changes"
                             + " what it is given, or an element of a set or a key of a "
                             + "map was changed while it was in that set or map");
+        }
+    }
+
+    /**
+     * Checks a state without having it in the heap a second time. A failure proves nothing, because the application's
+     * code may have looked into a container that was drained.
+     */
+    private boolean comesBackInPieces(Fields version, StateReader in, BitSet referred, long fingerprint) {
+        Object trial = version.codec.bareLike(object, new IdentityHashMap<>());
+        Fingerprint print = Fingerprint.draining(trial);
+        try {
+            readInto(trial, version, in.asTrial(referred, print));
+            return print.ofRoot(version.codec) == fingerprint;
+        } catch (RuntimeException e) {
+            return false;
         }
     }
 

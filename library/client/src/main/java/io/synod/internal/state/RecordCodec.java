@@ -81,7 +81,12 @@ final class RecordCodec extends SharedCodec {
     @Override
     void writeNew(Object value, StateWriter out) {
         out.writeHead(stored().layout(), true);
-        out.deeper(() -> slots.forEach(slot -> slot.codec.write(get(slot, value), out)));
+        out.deeper(() -> {
+            for (int i = 0; i < slots.size(); i++) {
+                Slot slot = slots.get(i);
+                slot.codec.write(get(slot, value), out);
+            }
+        });
     }
 
     private @Nullable Object get(Slot slot, Object value) {
@@ -102,6 +107,8 @@ final class RecordCodec extends SharedCodec {
     Object readNew(StateReader in, @Nullable Object existing) {
         in.readHead(stored().layout());
         @Nullable Object[] parts = new Object[components.size()];
+        // The constructor may look into the containers that it is given.
+        int before = in.drainOnlyFrom(Integer.MAX_VALUE);
         in.deeper(() -> {
             for (Slot slot : slots) {
                 Object part = slot.codec.read(in, null);
@@ -110,6 +117,7 @@ final class RecordCodec extends SharedCodec {
                 }
             }
         });
+        in.resumeDraining(before);
         for (int index : additions) {
             parts[index] = components.get(index).codec.empty();
         }
@@ -159,6 +167,7 @@ final class RecordCodec extends SharedCodec {
                     : evolution.bind(components.get(index).codec, other.part(at),
                             type.getSimpleName() + "." + components.get(index).names.getFirst())));
         }
+        evolution.countIfExtended(bound.additions);
         return bound;
     }
 

@@ -1,58 +1,101 @@
 package io.synod.internal.state;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the values that one reader has made by their positions, so that later references find them. */
 final class References {
 
-    private static final class Known {
-        final Object value;
+    private static final int NONE = -1;
 
-        /** Is false while the value is read, and stays false if the value is part of a cycle. */
-        boolean isWhole;
+    private final IntPredicate mayBeReferred;
 
-        Known(Object value) {
-            this.value = value;
-        }
-    }
+    /** These arrays describe the values that were begun, in the order of their positions. */
+    private int[] positions = new int[4];
 
-    private final Map<Integer, Known> known = new HashMap<>();
+    private @Nullable Object[] values = new Object[4];
+
+    /** Is false while a value is read, and stays false if the value is part of a cycle. */
+    private boolean[] areWhole = new boolean[4];
+
+    private int size;
+
+    /** A value within a field that this process lacks is read only when a reference leads to it, out of order. */
+    private final Map<Integer, Object> passedOver = new HashMap<>();
 
     /** Holds the existing values that are being used. Two stored values must not be read into one of them. */
-    private final Set<Object> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final IdentityTable taken = new IdentityTable();
 
     private final List<Runnable> refills = new ArrayList<>();
     private long unfinished;
+
+    References() {
+        this(position -> true);
+    }
+
+    /** @param mayBeReferred says whether a reference may lead to a position. Other values are not kept */
+    References(IntPredicate mayBeReferred) {
+        this.mayBeReferred = mayBeReferred;
+    }
 
     Object read(SharedCodec codec, StateReader in, @Nullable Object existing) {
         int at = in.position();
         if (in.peek() == StateWriter.REFERENCE) {
             in.readByte();
             long target = in.readNumber();
-            Known found = known.get((int) target);
-            return found == null ? readPassedOver(codec, in, at, target) : use(found);
+            Object found = use((int) target);
+            return found == null ? readPassedOver(codec, in, at, target) : found;
         }
-        Known early = known.get(at);
+        Object early = isBehindLast(at) ? use(at) : null;
         if (early != null) {
             SkippedCodec.skip(codec.stored(), in);
-            return use(early);
+            return early;
         }
+        int index = isBehindLast(at) || !mayBeReferred.test(at) ? NONE : begin(at);
         long before = unfinished;
-        Object value = codec.readNew(in, existing != null && taken.add(existing) ? existing : null);
-        known.computeIfAbsent(at, position -> new Known(value)).isWhole = unfinished == before;
+        Object value =
+                codec.readNew(in, existing != null && taken.putIfAbsent(existing, 0) == IdentityTable.ABSENT ? existing
+                        : null);
+        if (index == NONE) {
+            made(at, value);
+        } else {
+            values[index] = value;
+            areWhole[index] = unfinished == before;
+        }
+        Fingerprint print = in.draining();
+        if (print != null && index != NONE) {
+            print.share(value);
+        }
         return value;
+    }
+
+    private boolean isBehindLast(int position) {
+        return size > 0 && position <= positions[size - 1];
+    }
+
+    private int begin(int position) {
+        if (size == positions.length) {
+            positions = Arrays.copyOf(positions, size + size / 2);
+            values = Arrays.copyOf(values, positions.length);
+            areWhole = Arrays.copyOf(areWhole, positions.length);
+        }
+        positions[size] = position;
+        return size++;
+    }
+
+    private int indexOf(int position) {
+        return size > 0 && positions[size - 1] == position ? size - 1
+                : Math.max(NONE, Arrays.binarySearch(positions, 0, size, position));
     }
 
     /** Reads a value that was first stored within a field which this process does not have. */
     private Object readPassedOver(SharedCodec codec, StateReader in, int reference, long target) {
-        if (target < 0 || target >= reference) {
+        if (target < 0 || target >= reference || indexOf((int) target) != NONE) {
             throw new IllegalArgumentException("a reference leads nowhere");
         }
         int resume = in.position();
@@ -62,13 +105,24 @@ final class References {
         return value;
     }
 
-    private Object use(Known found) {
-        unfinished += found.isWhole ? 0 : 1;
-        return found.value;
+    /** Returns the value at a position; null if none was made there. */
+    private @Nullable Object use(int position) {
+        int index = indexOf(position);
+        Object value = index == NONE ? passedOver.get(position) : values[index];
+        // A value that was passed over counts as unfinished, which only has a container filled twice.
+        unfinished += value == null || index != NONE && areWhole[index] ? 0 : 1;
+        return value;
     }
 
     void made(int position, Object value) {
-        known.put(position, new Known(value));
+        if (mayBeReferred.test(position)) {
+            int index = isBehindLast(position) ? indexOf(position) : begin(position);
+            if (index == NONE) {
+                passedOver.put(position, value);
+            } else {
+                values[index] = value;
+            }
+        }
     }
 
     /** Returns how many references led to values that may not be complete yet. */

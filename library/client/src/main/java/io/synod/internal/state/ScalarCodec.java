@@ -236,12 +236,7 @@ final class ScalarCodec extends SharedCodec {
         if (primitive || value instanceof String || value instanceof Integer) {
             return Mixing.mix(value instanceof Long number ? number : value.hashCode());
         }
-        if (value instanceof byte[] bytes) {
-            return Fingerprint.of(bytes);
-        }
-        StateWriter out = StateWriter.forCopy();
-        writer.accept(out, value);
-        return Fingerprint.of(out.toByteArray());
+        return value instanceof byte[] bytes ? print.of(bytes) : print.of(writer, value);
     }
 
     @Override

@@ -1,7 +1,11 @@
 package io.synod.internal.state;
 
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -20,41 +24,68 @@ public final class StateReader {
     /** Puts each element after those before it. */
     private static final Comparator<Object> IN_STORED_ORDER = (unusedOne, unusedOther) -> 1;
 
+    private static final int WINDOW_BYTES = 1 << 14;
+
+    /** Holds all bytes, or the window of a spool that is being read. */
     private final byte[] bytes;
-    private final int end;
+
+    private final @Nullable Spool spool;
     private final @Nullable RandomGenerator order;
+
+    /** These are positions in the array or in the spool. */
+    private final int start;
+
+    private final int end;
+
+    /** The position at which {@link #bytes} begins. */
+    private int shift;
+
+    /** These are indexes in {@link #bytes}. */
     private int at;
+
+    private int limit;
     private long layouts;
     private @Nullable Queue<Comparator<?>> comparators;
-    private final int start;
     private final Nesting nesting = new Nesting(Integer.MAX_VALUE);
     private @Nullable References references;
     private boolean isSnapshot;
     private boolean isTrial;
     private @Nullable Set<Object> spared;
+    private @Nullable Fingerprint draining;
+
+    /** A container is drained only if it has at least this many elements. */
+    private int drainedCountMin = Integer.MAX_VALUE;
 
     public StateReader(byte[] bytes, int offset, int length) {
-        this(bytes, offset, length, null);
-    }
-
-    private StateReader(byte[] bytes, int offset, int length, @Nullable RandomGenerator order) {
-        this.bytes = bytes;
-        this.at = offset;
-        this.start = offset;
-        this.end = offset + length;
-        this.order = order;
+        this(bytes, null, offset, offset + length, null);
     }
 
     public StateReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
 
+    private StateReader(byte[] bytes, @Nullable Spool spool, int start, int end, @Nullable RandomGenerator order) {
+        this.bytes = bytes;
+        this.spool = spool;
+        this.start = start;
+        this.end = end;
+        this.order = order;
+        shift = spool == null ? 0 : start;
+        at = start - shift;
+        limit = spool == null ? end : 0;
+    }
+
+    /** Returns a reader of a spool, from one position up to another. */
+    public static StateReader of(Spool spool, int from, int to) {
+        return new StateReader(new byte[Math.min(WINDOW_BYTES, to - from)], spool, from, to, null);
+    }
+
     /**
      * Returns a reader that fills unordered sets and maps in an order drawn from {@code order}, as another process may
-     * have them.
+     * have them. If {@code order} is null, they are filled in the stored order.
      */
-    public static StateReader shuffling(byte[] bytes, RandomGenerator order) {
-        return new StateReader(bytes, 0, bytes.length, order);
+    public static StateReader shuffling(byte[] bytes, @Nullable RandomGenerator order) {
+        return new StateReader(bytes, null, 0, bytes.length, order);
     }
 
     /** Returns a reader of what a writer {@linkplain StateWriter#forCopy for copies} has written. */
@@ -67,17 +98,47 @@ public final class StateReader {
 
     /** Returns a reader of the remaining bytes, which are the fields of a snapshot. */
     StateReader asSnapshot() {
-        StateReader in = new StateReader(bytes, at, end - at, order);
+        StateReader in = new StateReader(spool == null ? bytes : new byte[bytes.length], spool, shift + at, end, order);
         in.references = new References();
         in.isSnapshot = true;
         return in;
     }
 
-    /** As {@link #asSnapshot}, for values that are only looked at. They may lack what a constructor gives them. */
-    StateReader asTrial() {
+    /**
+     * As {@link #asSnapshot}, for values that are only looked at. They may lack what a constructor gives them.
+     *
+     * @param referred the positions that references lead to
+     * @param print takes the elements of containers in place of those containers, wherever that is possible. So the
+     *     state is never in the heap as a whole. Null to fill all containers
+     */
+    StateReader asTrial(BitSet referred, @Nullable Fingerprint print) {
         StateReader in = asSnapshot();
+        in.references = new References(referred::get);
         in.isTrial = true;
+        in.draining = print;
+        in.drainedCountMin = print == null ? Integer.MAX_VALUE : 1;
         return in;
+    }
+
+    /** Returns what takes the elements of drained containers; null if none is drained. */
+    @Nullable
+    Fingerprint draining() {
+        return draining;
+    }
+
+    boolean mayDrain(int count) {
+        return count >= drainedCountMin;
+    }
+
+    /** Keeps smaller containers from being drained, and returns what {@link #resumeDraining} takes. */
+    int drainOnlyFrom(int count) {
+        int before = drainedCountMin;
+        drainedCountMin = Math.max(before, count);
+        return before;
+    }
+
+    void resumeDraining(int before) {
+        drainedCountMin = before;
     }
 
     boolean isSnapshot() {
@@ -117,19 +178,26 @@ public final class StateReader {
 
     /** Returns how many bytes were read. */
     int position() {
-        return at - start;
+        return shift + at - start;
     }
 
     void moveTo(int position) {
-        at = start + position;
+        at = start + position - shift;
+        if (spool != null && (at < 0 || at > limit)) {
+            shift = start + position;
+            at = 0;
+            limit = 0;
+        }
+    }
+
+    /** Returns how many bytes are left. */
+    public int remaining() {
+        return end - shift - at;
     }
 
     /** Reads the parts of a value. */
     void deeper(Runnable parts) {
-        var unused = nesting.deeper(() -> {
-            parts.run();
-            return this;
-        });
+        nesting.run(parts);
     }
 
     /** Returns the next byte without reading it. */
@@ -157,9 +225,9 @@ public final class StateReader {
     /** Reads what {@link StateWriter#writeNumber} wrote. */
     public long readNumber() {
         long value = 0;
-        for (int shift = 0; shift < 64; shift += 7) {
+        for (int bits = 0; bits < 64; bits += 7) {
             byte next = readByte();
-            value |= (long) (next & 0x7F) << shift;
+            value |= (long) (next & 0x7F) << bits;
             if (next >= 0) {
                 return value >>> 1 ^ -(value & 1);
             }
@@ -173,16 +241,25 @@ public final class StateReader {
     }
 
     private int asCount(long count) {
-        if (count < 0 || count > end - at) {
+        if (count < 0 || count > remaining()) {
             throw new IllegalArgumentException(
-                    "there are " + (end - at) + " bytes left, which is too few for " + count + " more");
+                    "there are " + remaining() + " bytes left, which is too few for " + count + " more");
         }
         return (int) count;
     }
 
     /** Reads bytes with their length before them. */
     public byte[] readBytes() {
-        int length = readCount();
+        return readRaw(readCount());
+    }
+
+    private byte[] readRaw(int length) {
+        if (spool != null && length > bytes.length / 2) {
+            byte[] read = spool.read(shift + at, length);
+            moveTo(position() + length);
+            return read;
+        }
+        require(length);
         at += length;
         return Arrays.copyOfRange(bytes, at - length, at);
     }
@@ -198,6 +275,9 @@ public final class StateReader {
             return new String(chars);
         }
         int length = asCount(count);
+        if (length > limit - at) {
+            return new String(readRaw(length), StandardCharsets.UTF_8);
+        }
         at += length;
         return new String(bytes, at - length, length, StandardCharsets.UTF_8);
     }
@@ -225,7 +305,7 @@ public final class StateReader {
         if (references != null) {
             references.end();
         }
-        if (layouts == 0 ? !isAtEnd() : end - at != Long.BYTES || readLong() != layouts) {
+        if (layouts == 0 ? !isAtEnd() : remaining() != Long.BYTES || readLong() != layouts) {
             throw new IllegalArgumentException(
                     "a record or class in it was stored with other components than it has here, or in another order");
         }
@@ -238,6 +318,10 @@ public final class StateReader {
             return IN_STORED_ORDER;
         }
         return comparators == null ? null : comparators.poll();
+    }
+
+    boolean shuffles() {
+        return order != null;
     }
 
     /** Shuffles elements that have no order of their own, if this reader shuffles. */
@@ -257,19 +341,28 @@ public final class StateReader {
 
     /** Returns whether everything was read. */
     public boolean isAtEnd() {
-        return at == end;
+        return remaining() == 0;
     }
 
-    /** Returns what was not read yet. */
-    public byte[] rest() {
-        byte[] rest = Arrays.copyOfRange(bytes, at, end);
-        at = end;
-        return rest;
+    /** Returns a stream of what was not read yet. This reader is not used afterwards. */
+    public InputStream rest() {
+        return spool == null ? new ByteArrayInputStream(bytes, at, remaining())
+                : new BufferedInputStream(spool.reading(shift + at, end));
     }
 
     private void require(int count) {
-        if (end - at < count) {
+        if (limit - at < count) {
+            moveWindow(count);
+        }
+    }
+
+    private void moveWindow(int count) {
+        if (spool == null || remaining() < count) {
             throw new IllegalArgumentException("the bytes end too early");
         }
+        limit = Math.min(bytes.length, remaining());
+        shift += at;
+        at = 0;
+        spool.read(shift, bytes, 0, limit);
     }
 }

@@ -1,16 +1,23 @@
 package io.synod.internal.state;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Writes into an array that grows. Not for several threads. */
+/** Writes into an array that grows, or through a buffer into a {@link Spool}. Not for several threads. */
 public final class StateWriter {
 
     /**
@@ -27,6 +34,10 @@ public final class StateWriter {
     /** Arguments that are nested deeper than this are taken for ones that hold themselves. */
     private static final int TREE_DEPTH_MAX = 2_000;
 
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final long EACH_BYTE = 0x0101_0101_0101_0101L;
+
     private enum Form {
         /** A command has a value wherever it is held, and ends with the sum of its layouts. */
         COMMAND,
@@ -40,9 +51,16 @@ public final class StateWriter {
 
     private final Form form;
     private final Nesting nesting;
-    private final @Nullable IdentityHashMap<Object, Integer> positions;
+    private final @Nullable IdentityTable positions;
     private byte[] bytes = new byte[64];
     private int length;
+    private @Nullable Spool spool;
+
+    /** How many bytes have gone to the spool. */
+    private int flushed;
+
+    /** Holds the positions that references lead to. Only a snapshot notes them. */
+    private @Nullable BitSet referred;
 
     /** The sum of the layouts of the records and objects that were written. */
     private long layouts;
@@ -67,7 +85,13 @@ public final class StateWriter {
     private StateWriter(Form form, Nesting nesting) {
         this.form = form;
         this.nesting = nesting;
-        this.positions = form == Form.COPY || form == Form.SNAPSHOT ? new IdentityHashMap<>(4) : null;
+        this.positions = form == Form.COPY || form == Form.SNAPSHOT ? new IdentityTable() : null;
+    }
+
+    /** Has all that is written appended to a spool, at the latest by {@link #flush}. */
+    public StateWriter into(Spool target) {
+        spool = target;
+        return this;
     }
 
     /** Returns a slower writer that gives equal states the same bytes, whatever order a {@code HashMap} has. */
@@ -95,6 +119,7 @@ public final class StateWriter {
         out.keepSorting();
         out.madeByConstructor = madeByConstructor;
         out.isLenient = isLenient;
+        out.referred = new BitSet();
         return out;
     }
 
@@ -123,7 +148,7 @@ public final class StateWriter {
      * value next.
      */
     boolean writeReference(Object value) {
-        return positions != null && refer(positions.putIfAbsent(value, length));
+        return positions != null && refer(positions.putIfAbsent(value, length()));
     }
 
     /** As {@link #writeReference}, for a value that the caller has this writer {@link #remember} later. */
@@ -131,18 +156,27 @@ public final class StateWriter {
         return positions != null && refer(positions.get(value));
     }
 
-    private boolean refer(@Nullable Integer position) {
-        if (position != null) {
-            writeByte(REFERENCE);
-            writeNumber(position);
+    private boolean refer(int position) {
+        if (position == IdentityTable.ABSENT) {
+            return false;
         }
-        return position != null;
+        writeByte(REFERENCE);
+        writeNumber(position);
+        if (referred != null) {
+            referred.set(position);
+        }
+        return true;
     }
 
     void remember(Object value, int position) {
         if (positions != null) {
-            positions.putIfAbsent(value, position);
+            var unused = positions.putIfAbsent(value, position);
         }
+    }
+
+    /** Returns the positions that the references of a snapshot lead to. */
+    BitSet referred() {
+        return Objects.requireNonNull(referred);
     }
 
     /** Has the changeable values that are written from now on added to a set. */
@@ -196,9 +230,8 @@ public final class StateWriter {
     /** Writes 8 bytes, big-endian. */
     public void writeLong(long value) {
         room(Long.BYTES);
-        for (int shift = 56; shift >= 0; shift -= 8) {
-            bytes[length++] = (byte) (value >>> shift);
-        }
+        LONGS.set(bytes, length, value);
+        length += Long.BYTES;
     }
 
     /** Writes a number in as few bytes as it needs, small ones of either sign in one. */
@@ -220,6 +253,12 @@ public final class StateWriter {
 
     /** Writes bytes as they are. */
     public void writeRaw(byte[] value) {
+        if (spool != null && value.length > BUFFER_BYTES / 2) {
+            flush();
+            spool.append(value, 0, value.length);
+            flushed += value.length;
+            return;
+        }
         room(value.length);
         System.arraycopy(value, 0, bytes, length, value.length);
         length += value.length;
@@ -231,7 +270,7 @@ public final class StateWriter {
      */
     public void writeText(String value) {
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
-        if (!contains(encoded, (byte) '?')
+        if (!hasQuestionMark(encoded)
                 || value.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE)) {
             writeBytes(encoded);
         } else if (isGraph()) {
@@ -242,9 +281,17 @@ public final class StateWriter {
         }
     }
 
-    private static boolean contains(byte[] all, byte wanted) {
-        for (byte one : all) {
-            if (one == wanted) {
+    /** The JDK encodes half of a surrogate pair as a question mark. This looks at eight bytes at a time. */
+    private static boolean hasQuestionMark(byte[] text) {
+        int at = 0;
+        for (; at + Long.BYTES <= text.length; at += Long.BYTES) {
+            long zeroAtMarks = (long) LONGS.get(text, at) ^ EACH_BYTE * '?';
+            if ((zeroAtMarks - EACH_BYTE & ~zeroAtMarks & EACH_BYTE << 7) != 0) {
+                return true;
+            }
+        }
+        for (; at < text.length; at++) {
+            if (text[at] == '?') {
                 return true;
             }
         }
@@ -307,10 +354,7 @@ public final class StateWriter {
     /** Writes the parts of a value. */
     void deeper(Runnable parts) {
         field = null;
-        var unused = nesting.deeper(() -> {
-            parts.run();
-            return this;
-        });
+        nesting.run(parts);
     }
 
     /** Writes the fields of a plain object. */
@@ -322,18 +366,40 @@ public final class StateWriter {
 
     /** How many bytes were written. */
     public int length() {
-        return length;
+        return flushed + length;
     }
 
-    /** Returns a copy of what was written. */
+    /** Returns a copy of what was written, by a writer without a spool. */
     public byte[] toByteArray() {
         return Arrays.copyOf(bytes, length);
     }
 
+    /** Returns the {@link Fingerprint} of what was written since the last call, and forgets those bytes. */
+    long takeFingerprint(CRC32C crc) {
+        int count = length;
+        length = 0;
+        return Fingerprint.of(bytes, count, crc);
+    }
+
+    /** Appends the buffered bytes to the spool. */
+    public void flush() {
+        Objects.requireNonNull(spool).append(bytes, 0, length);
+        flushed += length;
+        length = 0;
+    }
+
     private void room(int more) {
         if (bytes.length - length < more) {
+            makeRoom(more);
+        }
+    }
+
+    private void makeRoom(int more) {
+        if (spool != null && bytes.length >= BUFFER_BYTES) {
+            flush();
+        } else {
             bytes = Arrays.copyOf(bytes,
-                    Math.max(Math.addExact(length, more), (int) Math.min(2L * length, 2_147_483_000L)));
+                    Math.max(Math.addExact(length, more), (int) Math.min(2L * bytes.length, 2_147_483_000L)));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.synod.internal.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.internal.replicate.MachineEntry;
 import io.synod.learner.Decided;
 import io.synod.learner.LogState;
 import io.synod.learner.Run;
@@ -11,9 +12,14 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.ObjectLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -49,7 +55,7 @@ class LocalDeliveryTests {
                 held = swaps ? number + 1 : 0;
                 number = Math.max(number, next);
                 writer.beginValues(new SessionId(1, 1), next);
-                writer.value(Bytes.ofUtf8("value " + next));
+                writer.value(valueOf(next % 3 == 0 ? "b" : "a", Bytes.ofUtf8("value " + next).toByteArray()));
                 writer.endValues();
             }
             batches.add(writer.take());
@@ -66,11 +72,58 @@ class LocalDeliveryTests {
         assertThat(reader.has(first)).isTrue();
         assertThat(reader.has(first - 1)).isFalse();
         for (int instance = first; instance <= last; instance++) {
-            LocalReader.Part part = reader.poll();
-            assertThat(part).isNotNull();
-            assertThat(part.instance()).isEqualTo(instance);
-            assertThat(part.runs()).isEqualTo(delivered.get(instance - 1));
+            Map<Integer, Bytes> own = new TreeMap<>();
+            for (Run run : delivered.get(instance - 1)) {
+                int index = run.firstIndex();
+                for (Bytes value : run.values()) {
+                    if ("a".equals(ObjectLayout.objectOf(value))) {
+                        own.put(index, value);
+                    }
+                    index++;
+                }
+            }
+            if (!own.isEmpty()) {
+                LocalReader.Part part = Objects.requireNonNull(reader.poll());
+                assertThat(part.instance()).isEqualTo(instance);
+                assertThat(part.values()).extracting(value -> Map.entry(value.index(), Bytes.wrap(value.bytes())))
+                        .containsExactlyElementsOf(own.entrySet());
+            }
         }
+    }
+
+    private static LocalReader readerOf(String object) {
+        return new LocalReader(ObjectLayout.keyOf(object), _ -> {});
+    }
+
+    private static Bytes valueOf(String object, byte[] command) {
+        return Bytes.wrap(new MachineEntry(object).write(1, 1, command));
+    }
+
+    private static long lastShown(LocalReader reader) {
+        long last = 0;
+        for (LocalReader.Part part = reader.poll(); part != null; part = reader.poll()) {
+            assertThat(part.values()).isEmpty();
+            last = part.instance();
+        }
+        return last;
+    }
+
+    @Test
+    void aReaderOfAQuietObjectLearnsHowFarTheLogIsOnlyWhenItAsksOrHasItsTurn() {
+        decide(new Random(1));
+        LocalDelivery follower = new LocalDelivery();
+        List<LocalReader> quiet = IntStream.range(0, 150).mapToObj(number -> readerOf("quiet " + number)).toList();
+        quiet.forEach(follower::add);
+        follower.begin(LOG, LogState.empty());
+        follower.await(quiet.get(0).key(), 5);
+        IntStream.rangeClosed(1, 10).forEach(instance -> follower.accept(decided(instance)));
+        follower.await(quiet.get(1).key(), 7);
+        assertThat(quiet.subList(0, 3)).extracting(LocalDeliveryTests::lastShown).containsExactly(5L, 10L, 0L);
+
+        assertThat(follower.showProgress()).isTrue();
+        assertThat(follower.showProgress()).isFalse();
+
+        assertThat(quiet.subList(2, 150)).extracting(LocalDeliveryTests::lastShown).containsOnly(10L);
     }
 
     @RepeatedTest(50)
@@ -83,8 +136,8 @@ class LocalDeliveryTests {
         int state = shown - 1 + random.nextInt(loadedAt - shown + 20);
         int missing = random.nextInt(PAIR) == 0 ? loadedAt + 30 + random.nextInt(50) : INSTANCES + 1;
         LocalDelivery follower = new LocalDelivery();
-        LocalReader early = new LocalReader(_ -> {});
-        LocalReader late = new LocalReader(_ -> {});
+        LocalReader early = readerOf("a");
+        LocalReader late = readerOf("a");
         int lateFirst = 0;
         follower.add(early);
         for (int instance = shown; instance <= INSTANCES; instance++) {
@@ -110,15 +163,18 @@ class LocalDeliveryTests {
     @Test
     void whoDoesNotReadIsLetGo() {
         LocalDelivery follower = new LocalDelivery();
-        LocalReader reader = new LocalReader(_ -> {});
+        LocalReader reader = readerOf("a");
         follower.add(reader);
         follower.begin(LOG, LogState.empty());
         EntryWriter writer = new EntryWriter(64);
         writer.genesis(new LogEntry.Genesis(SessionLimits.DEFAULT));
+        writer.open(new LogEntry.OpenSession(3, 4, 100));
         follower.accept(new Decided(1, writer.take()));
-        Bytes large = Bytes.wrap(new byte[1 << 20]);
-        for (int instance = 2; follower.hasReaders() && instance < 1_000; instance++) {
-            follower.accept(new Decided(instance, large));
+        for (int instance = 2; follower.hasReaders() && instance < 2_000; instance++) {
+            writer.beginValues(new SessionId(1, 1), instance - 1);
+            writer.value(valueOf("a", new byte[50_000]));
+            writer.endValues();
+            follower.accept(new Decided(instance, writer.take()));
         }
         assertThat(follower.hasReaders()).isFalse();
         assertThat(reader.isEnded()).isTrue();

@@ -9,6 +9,7 @@ import io.synod.runtime.SideTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -18,14 +19,19 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class LocalReaderTests {
 
-    private final LocalReader reader = new LocalReader(SideTask::runHere);
+    private final LocalReader reader = new LocalReader(1, SideTask::runHere);
     private final List<Long> read = new ArrayList<>();
 
-    /** Returns when a thread waits that reads to the end. */
+    /** Returns when a thread rests that reads to the end. */
     private FutureTask<List<Long>> readAll(Predicate<Part> meanwhile) {
+        Semaphore woken = new Semaphore(0);
         FutureTask<List<Long>> all = new FutureTask<>(() -> {
             while (true) {
-                Part part = reader.take(TimeUnit.HOURS.toNanos(1), meanwhile);
+                if (reader.rest(part -> !part.isEnd() && meanwhile.test(part), woken::release)) {
+                    woken.acquire();
+                    reader.reclaim();
+                }
+                Part part = reader.poll();
                 if (part != null && part.isEnd()) {
                     return read;
                 }
@@ -34,8 +40,8 @@ class LocalReaderTests {
                 }
             }
         });
-        Thread thread = Thread.ofPlatform().daemon().start(all);
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
+        Thread.ofPlatform().daemon().start(all);
+        while (!woken.hasQueuedThreads()) {
             Thread.onSpinWait();
         }
         return all;

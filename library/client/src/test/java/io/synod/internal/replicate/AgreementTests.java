@@ -10,16 +10,16 @@ class AgreementTests {
 
     private static final long SELF = 5;
     private static final long LATE = Agreement.REPORTS_NANOS;
-    private static final Agreement.Verdict NOTHING = new Agreement.Verdict(List.of(), 0);
-    private static final Agreement.Verdict RIGHT = new Agreement.Verdict(List.of(7L), 0);
-    private static final Agreement.Verdict WRONG = new Agreement.Verdict(List.of(), 7);
+    private static final Agreement.Verdict NOTHING = new Agreement.Verdict(List.of(), 0, 0);
+    private static final Agreement.Verdict RIGHT = new Agreement.Verdict(List.of(7L), 0, 0);
+    private static final Agreement.Verdict WRONG = new Agreement.Verdict(List.of(), 7, 0);
 
     private final Agreement agreement = new Agreement(SELF);
 
     /** Returns whether this copy, with a digest of 1 after so many exceptions, is found wrong beside others. */
     private boolean isWrong(long throwCount, Notice.Report... others) {
         LongStream.range(0, others.length).forEach(other -> agreement.heardOf(10 + other));
-        var _ = agreement.begin(new Notice.Report(7, 1L, throwCount));
+        var _ = agreement.begin(new Notice.Report(7, 1L, throwCount, null));
         for (int other = 0; other < others.length; other++) {
             assertThat(agreement.judge(0).wrongAt()).as("before all have reported").isZero();
             agreement.onReport(10 + other, others[other]);
@@ -29,24 +29,24 @@ class AgreementTests {
 
     @Test
     void aMajorityIsRightEvenIfItHasThrown() {
-        assertThat(isWrong(0, new Notice.Report(7, 2L, 1), new Notice.Report(7, 2L, 1))).isTrue();
+        assertThat(isWrong(0, new Notice.Report(7, 2L, 1, null), new Notice.Report(7, 2L, 1, null))).isTrue();
     }
 
     @Test
     void ofTwoTheOneThatHasThrownIsWrong() {
-        assertThat(isWrong(1, new Notice.Report(7, 2L, 0))).isTrue();
+        assertThat(isWrong(1, new Notice.Report(7, 2L, 0, null))).isTrue();
     }
 
     @Test
     void aCopyThatCannotBeComparedHasNoVote() {
-        assertThat(isWrong(1, new Notice.Report(7, null, 0), new Notice.Report(7, null, 0))).isFalse();
+        assertThat(isWrong(1, new Notice.Report(7, null, 0, null), new Notice.Report(7, null, 0, null))).isFalse();
     }
 
     @Test
     void answersWaitAfterTheFirstExceptionFromAPlaceButNotForCopiesThatWereSilent() {
         agreement.heardOf(10);
         assertThat(agreement.threw(6, "here")).isTrue();
-        var _ = agreement.begin(new Notice.Report(7, 1L, 1));
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1, null));
 
         agreement.reported(7, 0);
         assertThat(agreement.judge(LATE - 1)).isEqualTo(NOTHING);
@@ -61,10 +61,10 @@ class AgreementTests {
 
     @Test
     void aLateReportStillCounts() {
-        var _ = agreement.begin(new Notice.Report(7, 1L, 1));
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1, null));
         assertThat(agreement.judge(0)).isEqualTo(RIGHT);
 
-        agreement.onReport(10, new Notice.Report(7, 2L, 0));
+        agreement.onReport(10, new Notice.Report(7, 2L, 0, null));
 
         assertThat(agreement.doubted()).isEqualTo(7);
         assertThat(agreement.judge(LATE)).isEqualTo(WRONG);
@@ -73,13 +73,13 @@ class AgreementTests {
     @Test
     void theOthersAreNotLateWhileTheOwnReportStandsBehindABacklog() {
         agreement.heardOf(10);
-        var _ = agreement.begin(new Notice.Report(7, 1L, 1));
+        var _ = agreement.begin(new Notice.Report(7, 1L, 1, null));
 
         assertThat(agreement.judge(10 * LATE)).isEqualTo(NOTHING);
         agreement.reported(7, 10 * LATE);
         assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(NOTHING);
 
-        agreement.onReport(10, new Notice.Report(7, 2L, 0));
+        agreement.onReport(10, new Notice.Report(7, 2L, 0, null));
         assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(WRONG);
     }
 }

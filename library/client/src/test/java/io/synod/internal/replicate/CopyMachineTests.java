@@ -102,7 +102,7 @@ class CopyMachineTests {
 
         assertThat(machine.start()).isEqualTo(new LoadStep.Fetch(0));
         assertThat(machine.onNotFound("no learner answers")).isEqualTo(new LoadStep.Fetch(RETRY_NANOS));
-        assertThat(machine.onFound(new SnapshotStore.Found(left, Set.of(), false)))
+        assertThat(machine.onFound(new SnapshotStore.Found(left, Set.of(), false, null)))
                 .isEqualTo(new LoadStep.Open(LOG, left.instance() + 1, TimeUnit.SECONDS.toNanos(1)));
 
         assertThat(machine.takeEffects()).endsWith(new CopyEffect.Applied(LOG, left.instance()));

@@ -6,11 +6,15 @@ import io.synod.Command;
 import io.synod.MachineRig;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
+import io.synod.internal.read.ObjectFeed;
+import io.synod.internal.state.Spool;
+import io.synod.learner.ObjectHistory;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -108,12 +112,17 @@ class CopyRunnerTests {
         }
 
         @Override
-        public Loaded loadSnapshot(String name, long instance) throws IOException {
+        public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
             throw notServed();
         }
 
         @Override
-        public void storeSnapshot(String name, LogId log, long instance, byte[] state) throws IOException {
+        public @Nullable ObjectHistory historyOf(String object) {
+            return null;
+        }
+
+        @Override
+        public void storeSnapshot(String name, LogId log, long instance, Upload state) throws IOException {
             throw notServed();
         }
 
@@ -132,23 +141,75 @@ class CopyRunnerTests {
     private final CompletableFuture<Void> resumed = new CompletableFuture<>();
     private final MachineEntry layout = new MachineEntry(NAME);
     private final ObjectCopy<Counter> copy = new MachineRig<>(Counter.class, new InMemory()).machine().copy();
-    private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, TimeUnit.SECONDS.toNanos(30),
-            (notice, _) -> submit(notice), () -> LOG, () -> CompletableFuture.completedFuture(new ReadPoint(1, LOG, 0)),
-            null, new Learners(List.of(new DisklessLearner(), new DisklessLearner())));
+    private final CopyThreads threads = new CopyThreads(() -> {});
+    private final Learners learners = new Learners(List.of(new DisklessLearner(), new DisklessLearner()));
+    private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, new Host());
 
-    /** A copy that differs asks for a snapshot just before it ends its read. The thread is held up between the two. */
-    private CompletableFuture<ValueOutcome.Decided> submit(Notice notice) {
-        if (notice instanceof Notice.SnapshotRequest) {
-            differs.complete(null);
-            resumed.join();
+    /** It has no local log. */
+    private final class Host implements CopyHost {
+        @Override
+        public CopyThreads threads() {
+            return threads;
         }
-        return new CompletableFuture<>();
+
+        @Override
+        public String process() {
+            return "the test";
+        }
+
+        @Override
+        public long deadlineNanos() {
+            return TimeUnit.SECONDS.toNanos(30);
+        }
+
+        @Override
+        public LogId presentLog() {
+            return LOG;
+        }
+
+        /**
+         * A copy that differs asks for a snapshot just before it ends its read. The thread is held up between the two.
+         */
+        @Override
+        public CompletableFuture<ValueOutcome.Decided> submit(String object, long caller, Notice notice, LogId log) {
+            if (notice instanceof Notice.SnapshotRequest) {
+                differs.complete(null);
+                resumed.join();
+            }
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<ReadPoint> askPoint(String object) {
+            return CompletableFuture.completedFuture(new ReadPoint(1, LOG, 0));
+        }
+
+        @Override
+        public @Nullable ReadPoint newestPoint() {
+            return null;
+        }
+
+        @Override
+        public ObjectFeed feed(String object, LogId log, long instance) {
+            return new ObjectFeed(learners, null, object, log, instance);
+        }
+
+        @Override
+        public SnapshotStore snapshots(String object) {
+            return new SnapshotStore(learners, object, this::newSpool);
+        }
+
+        @Override
+        public Spool newSpool() {
+            return Spool.inHeap();
+        }
     }
 
     @AfterEach
     void close() {
         resumed.complete(null);
-        runner.close();
+        runner.beginToClose();
+        threads.close();
     }
 
     @Test
@@ -185,7 +246,7 @@ class CopyRunnerTests {
         Feed first = feeds.take();
         first.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
         first.send(2, layout.write(OTHER, new Notice.Check(false, false)));
-        first.send(3, layout.write(OTHER, new Notice.Report(2, 4_711L, 0)));
+        first.send(3, layout.write(OTHER, new Notice.Report(2, 4_711L, 0, null)));
         differs.join();
         first.send(4, null);
         Feed second = feeds.take();

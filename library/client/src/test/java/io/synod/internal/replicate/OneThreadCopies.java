@@ -1,6 +1,7 @@
 package io.synod.internal.replicate;
 
 import io.synod.MachineRig;
+import io.synod.internal.state.Spool;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.ValueOutcome;
@@ -56,7 +57,8 @@ final class OneThreadCopies {
 
         private Copy(Class<T> type, T state) {
             object = new MachineRig<>(type, state).machine().copy();
-            machine = new CopyMachine(NAME, caller, object, DEADLINE_NANOS, () -> nanos, new SplittableRandom(caller),
+            machine = new CopyMachine(NAME, caller, "process " + caller, object, DEADLINE_NANOS, () -> nanos,
+                    new SplittableRandom(caller),
                     StateAccess.DIRECT);
             step = machine.start();
         }
@@ -79,7 +81,7 @@ final class OneThreadCopies {
                 step = switch (before) {
                     case LoadStep.Look look ->
                             nanos - stepNanos < look.pauseNanos() ? look : machine.onLooked(newest());
-                    case LoadStep.Fetch _ -> machine.onFound(new SnapshotStore.Found(snapshot, Set.of(), false));
+                    case LoadStep.Fetch _ -> machine.onFound(new SnapshotStore.Found(snapshot, Set.of(), false, null));
                     case LoadStep.Open open -> {
                         next = open.instance();
                         yield machine.onOpened();
@@ -131,7 +133,7 @@ final class OneThreadCopies {
                 }
                 case CopyEffect.StoreSnapshot store -> {
                     snapshot = new SnapshotStore.Snapshot(store.log(), store.instance(),
-                            ObjectLayout.checkpointOf(store.saved().bytes()), false);
+                            Spool.of(ObjectLayout.checkpointOf(store.saved().bytes())), false);
                     machine.onSnapshotStored();
                 }
                 case CopyEffect.TryActivation _ -> machine.tryActivation();
@@ -146,6 +148,11 @@ final class OneThreadCopies {
 
     private void append(byte[] value) {
         log.add(new Instance(EPOCH_MILLIS + TimeUnit.NANOSECONDS.toMillis(nanos), value));
+    }
+
+    /** Appends a notice of an operator. */
+    void tell(long operator, Notice notice) {
+        append(layout.write(operator, notice));
     }
 
     /** Makes a copy, which takes its first step when time passes. */

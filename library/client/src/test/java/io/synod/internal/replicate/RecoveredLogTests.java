@@ -7,6 +7,7 @@ import io.synod.Command;
 import io.synod.MachineRig;
 import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
+import io.synod.internal.state.Spool;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
 import io.synod.submission.ValueOutcome;
@@ -41,7 +42,8 @@ class RecoveredLogTests {
 
     private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new Silent()).machine().copy();
     private final CopyMachine machine =
-            new CopyMachine("bell", 1, copy, 1_000, () -> this.nanos, new SplittableRandom(1), StateAccess.DIRECT);
+            new CopyMachine("bell", 1, "the test", copy, 1_000, () -> this.nanos, new SplittableRandom(1),
+                    StateAccess.DIRECT);
     private final CopyCalls calls = new CopyCalls(machine, () -> this.clientLog, 1_000, () -> this.nanos);
     private final ArrayDeque<Runnable> later = new ArrayDeque<>();
     private LogId clientLog = FORMER;
@@ -52,7 +54,7 @@ class RecoveredLogTests {
     @BeforeEach
     void readTheBeginning() {
         var _ = machine.start();
-        var _ = machine.onFound(new SnapshotStore.Found(null, Set.of(), true));
+        var _ = machine.onFound(new SnapshotStore.Found(null, Set.of(), true, null));
         var _ = machine.onOpened();
         machine.onValue(FORMER, 1, 0, 0,
                 ByteBuffer.wrap(new MachineEntry("bell").write(2, new Notice.Define(copy.schema()))));
@@ -156,7 +158,8 @@ class RecoveredLogTests {
         tick();
         CompletableFuture<LogId> sent = callAfterTheClientHasGoneOn();
         SnapshotStore.Found found =
-                new SnapshotStore.Found(new SnapshotStore.Snapshot(RECOVERED, 60, new byte[0], false), Set.of(), false);
+                new SnapshotStore.Found(new SnapshotStore.Snapshot(RECOVERED, 60, Spool.of(new byte[0]), false),
+                        Set.of(), false, null);
         var _ = machine.onFailed(catchThrowableOfType(Failure.LogGone.class, () -> machine.onFound(found)));
         tick();
         assertThat(sent).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("may lack that state");

@@ -6,6 +6,7 @@ import io.synod.MachineRig;
 import io.synod.internal.Failure;
 import io.synod.internal.replicate.RecoveredLogTests.Bell;
 import io.synod.internal.replicate.RecoveredLogTests.Silent;
+import io.synod.internal.state.Spool;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import java.nio.ByteBuffer;
@@ -28,11 +29,11 @@ class ReloadAcrossLogsTests {
     private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new Silent()).machine().copy();
     private final MachineEntry layout = new MachineEntry("bell");
     private final CopyMachine machine =
-            new CopyMachine("bell", 1, copy, 1_000, () -> 0, new SplittableRandom(1), StateAccess.DIRECT);
+            new CopyMachine("bell", 1, "the test", copy, 1_000, () -> 0, new SplittableRandom(1), StateAccess.DIRECT);
 
     private void readTheBeginning(long end) {
         var _ = machine.start();
-        var _ = machine.onFound(new SnapshotStore.Found(null, Set.of(), false));
+        var _ = machine.onFound(new SnapshotStore.Found(null, Set.of(), false, null));
         machine.onPresent(FORMER, end);
         var _ = machine.onOpened();
         machine.onValue(FORMER, 1, 0, 0, ByteBuffer.wrap(layout.write(2, new Notice.Define(copy.schema()))));
@@ -51,11 +52,11 @@ class ReloadAcrossLogsTests {
 
     private LoadStep load(LogId log, long instance) {
         return load(new SnapshotStore.Snapshot(log, instance,
-                ObjectLayout.checkpointOf(machine.object().save().bytes()), false));
+                Spool.of(ObjectLayout.checkpointOf(machine.object().save().bytes())), false));
     }
 
     private LoadStep load(SnapshotStore.@Nullable Snapshot snapshot) {
-        LoadStep step = take(() -> machine.onFound(new SnapshotStore.Found(snapshot, Set.of(), false)));
+        LoadStep step = take(() -> machine.onFound(new SnapshotStore.Found(snapshot, Set.of(), false, null)));
         return step instanceof LoadStep.Open ? machine.onOpened() : step;
     }
 

@@ -41,7 +41,7 @@ class RolloutTests {
         rollout.onProposed(2, LATE);
         assertThat(rollout.next(true, 2, LATE)).isEqualTo(Rollout.Step.ACTIVATE);
 
-        rollout.onObjection(3, LATE);
+        rollout.onObjection(3, "the older process", LATE);
 
         assertThat(rollout.onTried(LATE)).isFalse();
         assertThat(effects).singleElement().isInstanceOfSatisfying(CopyEffect.Fail.class,
@@ -52,7 +52,7 @@ class RolloutTests {
     void anObjectionCountsThatIsReadBeforeTheOutcomeOfItsProposal() {
         rollout.onOtherActivation(LATE);
         assertThat(rollout.next(true, 2, LATE)).isEqualTo(Rollout.Step.PROPOSE);
-        rollout.onObjection(4, LATE);
+        rollout.onObjection(4, "the older process", LATE);
         assertThat(effects).isEmpty();
         rollout.onProposed(3, LATE);
         assertThat(rollout.next(true, 4, LATE)).isEqualTo(Rollout.Step.NONE);

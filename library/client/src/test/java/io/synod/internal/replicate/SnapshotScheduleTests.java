@@ -2,6 +2,7 @@ package io.synod.internal.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.internal.state.Spool;
 import io.synod.protocol.LogId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ class SnapshotScheduleTests {
 
     private static final LogId LOG = new LogId(7);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
-    private static final ObjectMachine.Saved SAVED = new ObjectMachine.Saved(new byte[3], () -> {});
+    private static final ObjectMachine.Saved SAVED = new ObjectMachine.Saved(Spool.of(new byte[3]), () -> {});
     private static final CopyEffect ASK = new CopyEffect.AskNewestSnapshot();
     private static final CopyEffect VERIFY = new CopyEffect.VerifySnapshot(SAVED);
 

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cluster.ServiceCalls;
 import io.synod.internal.read.Learners;
+import io.synod.internal.state.Spool;
 import io.synod.protocol.LogId;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class SnapshotStoreTests {
         learner.createContext("/api/checkpoints", this::answer);
         learner.start();
         store = new SnapshotStore(Learners.at(ServiceCalls.plain(),
-                List.of(new PeerAddress("127.0.0.1", learner.getAddress().getPort()))), "counter");
+                List.of(new PeerAddress("127.0.0.1", learner.getAddress().getPort()))), "counter", Spool::inHeap);
     }
 
     @AfterEach
@@ -71,7 +72,7 @@ class SnapshotStoreTests {
 
     @Test
     void anUploadNamesItsLogAndIsTriedFourTimes() {
-        assertThatThrownBy(() -> store.store(LOG, 11, new byte[3])).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> store.store(LOG, 11, Spool.of(new byte[3]))).isInstanceOf(IOException.class)
                 .hasMessageContaining("409");
 
         assertThat(namedLogs).hasSize(4).containsOnly(LOG.toString());

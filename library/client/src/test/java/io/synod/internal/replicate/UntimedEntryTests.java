@@ -45,8 +45,9 @@ class UntimedEntryTests {
     private final MachineEntry layout = new MachineEntry("bell");
     private final ObjectCopy<Bell> copy = new MachineRig<>(Bell.class, new InMemory()).machine().copy();
     private long nanos;
-    private final CopyMachine machine = new CopyMachine("bell", THIS_COPY, copy, Long.MAX_VALUE / 8, () -> nanos,
-            new SplittableRandom(1), StateAccess.DIRECT);
+    private final CopyMachine machine =
+            new CopyMachine("bell", THIS_COPY, "the test", copy, Long.MAX_VALUE / 8, () -> nanos,
+                    new SplittableRandom(1), StateAccess.DIRECT);
 
     private long instance;
 

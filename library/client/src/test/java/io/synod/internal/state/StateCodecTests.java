@@ -76,7 +76,9 @@ class StateCodecTests {
 
     private static byte[] saved(Object object) {
         ObjectState state = new ObjectState(object, Declarations.NONE);
-        return state.save(state.own(), false);
+        Spool spool = Spool.inHeap();
+        var _ = state.save(state.own(), false, spool);
+        return spool.read(0, spool.size());
     }
 
     private static long restore(Object object, StateReader in) {

@@ -2,6 +2,7 @@ package io.synod.embedded.internal;
 
 import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.LearnerCalls;
+import io.synod.learner.ObjectHistory;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.node.client.InProcessStreamCalls;
 import io.synod.node.learner.CheckpointCalls;
@@ -14,6 +15,7 @@ import io.synod.submission.StreamCalls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -107,23 +109,30 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     @Override
-    public Loaded loadSnapshot(String object, long instance) throws IOException {
+    public LogId loadSnapshot(String object, long instance, OutputStream into) throws IOException {
         try {
             CheckpointCalls checkpoints = learner().checkpointCalls();
             Checkpoint checkpoint = checkpoints.at(object, instance);
-            ByteArrayOutputStream state = new ByteArrayOutputStream();
-            checkpoints.writeTo(checkpoint, state);
-            return new Loaded(checkpoint.logId(), state.toByteArray());
+            checkpoints.writeTo(checkpoint, into);
+            return checkpoint.logId();
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
     @Override
-    public void storeSnapshot(String object, LogId log, long instance, byte[] state) throws IOException {
+    public @Nullable ObjectHistory historyOf(String object) throws IOException {
         try {
-            learner().checkpointCalls().put(object, instance, log.toString(),
-                    replaced -> new ByteArrayInputStream(state));
+            return learner().states().historyOf(object);
+        } catch (ProblemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void storeSnapshot(String object, LogId log, long instance, Upload state) throws IOException {
+        try {
+            learner().checkpointCalls().put(object, instance, log.toString(), replaced -> state.source().get());
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }

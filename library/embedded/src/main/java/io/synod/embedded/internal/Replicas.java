@@ -3,9 +3,12 @@ package io.synod.embedded.internal;
 import io.synod.Synod;
 import io.synod.client.ClientSettings;
 import io.synod.client.RefusalReason;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.StorageKind;
 import io.synod.internal.Failure;
 import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.Learners;
+import io.synod.learner.storage.CheckpointStore;
 import io.synod.node.ServerNode;
 import io.synod.node.client.ClientPart;
 import io.synod.node.part.NodeDescription;
@@ -15,6 +18,7 @@ import io.synod.runtime.StoreUnusableException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -77,7 +81,14 @@ public final class Replicas {
     static Synod libraryOn(NodeDescription description, ClientSettings client, Placement placement,
             Supplier<@Nullable EmbeddedReplica> replica, Runnable end) {
         return synodOn(new Attachment(() -> client, role -> placement.newClient(description, role),
-                new Learners(List.of(new InProcessLearner("the learner of this process", replica))), end));
+                new Learners(List.of(new InProcessLearner("the learner of this process", replica))),
+                scratchOf(description), end));
+    }
+
+    /** The usual temporary directory may be small, in memory or read-only. A learner empties its own at each start. */
+    private static Path scratchOf(NodeDescription description) {
+        return description.properties().get(PaxosProperties.LEARNER_STORAGE) == StorageKind.MEMORY
+                ? Attachment.temporaryDirectory() : description.learnerDirectory().resolve(CheckpointStore.DIRECTORY);
     }
 
     /** Without a port, a member of a larger cluster would wait for the others for ever. */

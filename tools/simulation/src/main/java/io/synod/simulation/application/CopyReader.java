@@ -89,9 +89,11 @@ final class CopyReader {
     private void fetch() {
         SnapshotCheck.Search search = check.snapshots().searching(process);
         Set<Integer> unanswering = new HashSet<>();
-        new SnapshotTask<>(process, check.object(), SnapshotStore::newest, found -> {
+        LogId clientLog = process.host().presentLog();
+        new SnapshotTask<>(process, check.object(), store -> store.newest(clientLog), found -> {
             SnapshotStore.Snapshot snapshot = found.snapshot();
             search.found(snapshot == null ? 0 : snapshot.instance(), unanswering);
+            check.snapshots().passedOver(process, found);
             decide(() -> machine.onFound(found));
         }, why -> {
             if (why instanceof Failure.LogGone) {

@@ -2,6 +2,7 @@ package io.synod.simulation.application;
 
 import io.synod.internal.read.SnapshotCalls;
 import io.synod.internal.replicate.SnapshotStore;
+import io.synod.internal.state.Spool;
 import io.synod.lock.internal.LockTable;
 import io.synod.lock.internal.LocksInMemory;
 import java.util.List;
@@ -11,7 +12,7 @@ public interface ObjectMachines {
 
     /** @param learners the learners that the application's client knows */
     default SnapshotStore snapshots(List<SnapshotCalls> learners, String object, SnapshotStore.Waiting waiting) {
-        return new SnapshotStore(() -> learners, object, waiting);
+        return new SnapshotStore(() -> learners, object, waiting, Spool::inHeap);
     }
 
     /** @param clocks the clocks of production, with the monotonic clock of the application's host */

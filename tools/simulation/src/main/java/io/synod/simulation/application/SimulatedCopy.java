@@ -64,8 +64,9 @@ final class SimulatedCopy<T> {
         this.caller = process.random().nextLong();
         this.copy = wrap(type, object);
         this.layout = new MachineEntry(check.object());
-        this.machine = new CopyMachine(check.object(), caller, copy, process.shared().deadlineNanos(),
-                process::nowNanos, process.random().fork("copy"), StateAccess.DIRECT);
+        this.machine =
+                new CopyMachine(check.object(), caller, process.toString(), copy, process.shared().deadlineNanos(),
+                        process::nowNanos, process.random().fork("copy"), StateAccess.DIRECT);
         this.calls = new CopyCalls(machine, process.host()::presentLog, process.shared().deadlineNanos(),
                 process::nowNanos);
         this.barrier = new ReadBarrier(process::askReadPoint, calls.progress(), process::nowNanos,
@@ -248,7 +249,7 @@ final class SimulatedCopy<T> {
 
     private void store(CopyEffect.StoreSnapshot snapshot) {
         inBackground(store -> {
-            store.store(snapshot.log(), snapshot.instance(), snapshot.saved().bytes());
+            store.store(snapshot.log(), snapshot.instance(), snapshot.saved().spool());
             return snapshot.instance();
         }, instance -> {
             process.note("has stored a snapshot at instance " + instance);

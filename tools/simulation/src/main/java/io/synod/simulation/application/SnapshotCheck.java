@@ -1,8 +1,10 @@
 package io.synod.simulation.application;
 
+import io.synod.internal.replicate.SnapshotStore;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.check.ObjectValues;
 import io.synod.simulation.learner.LearnerService;
 import io.synod.simulation.learner.Refusal;
 import java.util.LinkedHashMap;
@@ -102,6 +104,19 @@ final class SnapshotCheck {
         return all.stream().noneMatch(this::holds) ? null
                 : all.stream().filter(member -> !holds(member)).findFirst()
                         .map(member -> member.host() + " has no usable checkpoint '" + name + "'").orElse(null);
+    }
+
+    /** A copy must not leave out a part of the log that has changed its object (rule O5). */
+    void passedOver(SimulatedProcess process, SnapshotStore.Found found) {
+        if (found.history() == null || !found.history().log().equals(shared.checker().logId())) {
+            return;
+        }
+        long after = found.snapshot() == null ? 0 : found.snapshot().instance();
+        shared.checks().that(
+                ObjectValues.of(shared.checker().log(), name, after, found.through()).stream()
+                        .noneMatch(value -> ObjectLayout.isChange(value.bytes())),
+                "O5", "%s leaves out the instances %d to %d, which change its object", process, after + 1,
+                found.through());
     }
 
     /** Says that a copy begins to look for the newest snapshot. */

@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.HttpLearner;
 import io.synod.internal.read.SnapshotCalls;
 import io.synod.internal.replicate.SnapshotStore;
+import io.synod.learner.ObjectHistory;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.simulation.check.RunFailure;
@@ -12,18 +13,21 @@ import io.synod.simulation.learner.Checkpoint;
 import io.synod.simulation.learner.LearnerService;
 import io.synod.simulation.learner.Refusal;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a blocking method of {@link SnapshotStore} without a thread. Where the method would wait, it is abandoned. When
@@ -178,14 +182,21 @@ final class SnapshotTask<T> implements SnapshotStore.Waiting {
         }
 
         @Override
-        public Loaded loadSnapshot(String name, long instance) throws IOException {
+        public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
             Checkpoint found = valueOf(ask(learner -> learner.checkpoints().at(name, instance)));
-            return new Loaded(found.log(), found.bytes().toByteArray());
+            into.write(found.bytes().toByteArray());
+            return found.log();
         }
 
         @Override
-        public void storeSnapshot(String name, LogId log, long instance, byte[] state) throws IOException {
-            var _ = valueOf(ask(learner -> learner.checkpoints().put(name, log, instance, Bytes.wrap(state))));
+        public @Nullable ObjectHistory historyOf(String object) throws IOException {
+            return valueOf(ask(learner -> Optional.ofNullable(learner.historyOf(object)))).orElse(null);
+        }
+
+        @Override
+        public void storeSnapshot(String name, LogId log, long instance, Upload state) throws IOException {
+            Bytes bytes = Bytes.wrap(state.source().get().readAllBytes());
+            var _ = valueOf(ask(learner -> learner.checkpoints().put(name, log, instance, bytes)));
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.synod.learner.LearnerOutput;
 import io.synod.learner.LearnerRestored;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LearnerStopped;
+import io.synod.learner.ObjectHistory;
 import io.synod.learner.ReadPoint;
 import io.synod.learner.StoreDamage;
 import io.synod.protocol.entry.ObjectLayout;
@@ -124,6 +125,14 @@ public final class LearnerService {
     /** The role. Its methods that take effects must be called in a round of the {@link #host}. */
     public Learner learner() {
         return learner;
+    }
+
+    /** Returns what the log's state knows about a replicated object; null below protocol level 4. */
+    public @Nullable ObjectHistory historyOf(String object) {
+        if (!log.logId().isKnown() || log.hasFormerName()) {
+            throw new Refusal(Refusal.Reason.NOT_DELIVERED, "this learner does not know its log yet");
+        }
+        return learner.logState().historyOf(object, learner.logId());
     }
 
     public Host host() {

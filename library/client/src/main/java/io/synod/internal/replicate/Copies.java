@@ -1,0 +1,130 @@
+package io.synod.internal.replicate;
+
+import io.synod.internal.append.Appender;
+import io.synod.internal.read.Learners;
+import io.synod.internal.read.LocalLog;
+import io.synod.internal.read.ObjectFeed;
+import io.synod.internal.state.Spool;
+import io.synod.learner.ReadPoint;
+import io.synod.protocol.LogId;
+import io.synod.submission.ValueOutcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the copies of one connection, and holds what they share. Thread-safe. */
+public final class Copies {
+
+    private final Appender appender;
+    private final LocalLog local;
+    private final Learners learners;
+    private final Path scratch;
+    private final CopyThreads threads;
+    private final CopyHost host = new Host();
+
+    /**
+     * Starts no thread yet.
+     *
+     * @param local the log of the appender's node
+     * @param scratch the directory for the temporary files of large snapshots
+     */
+    public Copies(Appender appender, LocalLog local, Learners learners, Path scratch) {
+        this.appender = appender;
+        this.local = local;
+        this.learners = learners;
+        this.scratch = scratch;
+        this.threads = new CopyThreads(local::tick);
+    }
+
+    /**
+     * Starts to bring a copy up to date.
+     *
+     * @throws IllegalArgumentException if the name is empty or too long
+     */
+    public <T> ReplicatedObject<T> start(String name, ObjectCopy<T> copy) {
+        return new ReplicatedObject<>(name, copy, appender, host, new ObjectAdmin(name, appender, learners));
+    }
+
+    /** Closes the copies that are still open, all at the same time, and ends the threads. */
+    public void close(List<? extends ReplicatedObject<?>> open) {
+        try {
+            ReplicatedObject.closeAll(open);
+        } finally {
+            threads.close();
+        }
+    }
+
+    /** Asking DNS for this host's name may take seconds, so only what the system tells at once is used. */
+    private static String hostName() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException e) {
+            return Stream.of("COMPUTERNAME", "HOSTNAME").map(System::getenv).filter(Objects::nonNull).findFirst()
+                    .orElse("a host without a name");
+        }
+    }
+
+    private final class Host implements CopyHost {
+        private volatile @Nullable String process;
+
+        @Override
+        public CopyThreads threads() {
+            return threads;
+        }
+
+        @Override
+        public String process() {
+            String known = process;
+            if (known == null) {
+                known = "process " + ProcessHandle.current().pid() + " on " + hostName();
+                process = known;
+            }
+            return known;
+        }
+
+        @Override
+        public long deadlineNanos() {
+            return appender.deadlineNanos();
+        }
+
+        @Override
+        public LogId presentLog() {
+            return appender.presentLog();
+        }
+
+        @Override
+        public CompletableFuture<ValueOutcome.Decided> submit(String object, long caller, Notice notice, LogId log) {
+            return new Notices(object, caller, appender).submit(notice, log);
+        }
+
+        @Override
+        public CompletableFuture<ReadPoint> askPoint(String object) {
+            return local.askPointFor(object);
+        }
+
+        @Override
+        public @Nullable ReadPoint newestPoint() {
+            return local.readPoints().newest();
+        }
+
+        @Override
+        public ObjectFeed feed(String object, LogId log, long instance) {
+            return new ObjectFeed(learners, local, object, log, instance);
+        }
+
+        @Override
+        public SnapshotStore snapshots(String object) {
+            return new SnapshotStore(learners, object, this::newSpool);
+        }
+
+        @Override
+        public Spool newSpool() {
+            return Spool.in(scratch);
+        }
+    }
+}
