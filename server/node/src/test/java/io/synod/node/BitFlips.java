@@ -169,7 +169,7 @@ public final class BitFlips {
 
     private static Map<Path, Long> sizes(Path directory) throws IOException {
         Map<Path, Long> sizes = new LinkedHashMap<>();
-        for (Path path : tree(directory, path -> !path.toString().contains("/native/"))) {
+        for (Path path : tree(directory, _ -> true)) {
             sizes.put(path, Files.size(path));
         }
         return sizes;

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  */
 public enum FileKind {
 
-    HOLDER("lock"),
-    NATIVE_CODE("store(\\.forming)?/native/librocksdb.*"),
+    HOLDER("lock(\\.jvm)?"),
     STORE_IDENTITY("store/identity\\.properties"),
     SYNCED("store/synced"),
     REACHED("store/reached"),
@@ -40,7 +39,7 @@ public enum FileKind {
     NEW_LOG("new-log\\.properties"),
     BACKUP_NOTE("backup\\.properties");
 
-    /** The files of every store that has been started twice. Only the first store of a process unpacks native code. */
+    /** The files of every store that has been started twice. */
     public static final Set<FileKind> OF_A_STORE = Set.of(HOLDER, STORE_IDENTITY, SYNCED, REACHED, WAL, SST, MANIFEST,
             CURRENT, OPTIONS, ENGINE_IDENTITY, ENGINE_NOTES);
     public static final Set<FileKind> OF_AN_INDEX = Set.copyOf(EnumSet.range(INDEX_SST, INDEX_NOTES));

@@ -55,8 +55,8 @@ class FileKindsTests {
             found.addAll(kindsIn(directory));
         }
 
-        // Only a fault leaves a note, and another test may have unpacked the native code.
-        found.addAll(Set.of(FileKind.REFUSAL, FileKind.DOUBT, FileKind.NATIVE_CODE));
+        // Only a fault leaves a note.
+        found.addAll(Set.of(FileKind.REFUSAL, FileKind.DOUBT));
         assertThat(found).containsExactlyInAnyOrder(FileKind.values());
     }
 

@@ -7,7 +7,6 @@ import io.synod.runtime.Activities;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +15,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -25,7 +23,6 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -82,8 +79,9 @@ public final class RocksEngine implements AutoCloseable {
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
     private static final long INFO_LOG_BYTES_MAX = 16 << 20;
 
-    /** Matches RocksDB's messages for the operations that can run out of room before a sync. */
-    private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)");
+    /** Matches RocksDB's messages for the operations that can run out of room before a sync, also on Windows. */
+    private static final Pattern BEFORE_A_SYNC = Pattern.compile("[Ww]hile (appending|pwrite|fallocate|open|link)"
+            + "|WriteFile|Failed to (pre-allocate|create a NewWritableFile|link)");
     private static final Pattern TOO_MANY_FILES = Pattern.compile("[Ww]hile (re)?open.*: Too many open files");
 
     private final StoreIdentity identity;
@@ -125,7 +123,7 @@ public final class RocksEngine implements AutoCloseable {
         }
         // Compression is off: clients' bytes seldom gain from it, and commit marks must be found in the files.
         familyOptions = new ColumnFamilyOptions().setCompressionType(CompressionType.NO_COMPRESSION)
-                .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(sizes.blockBytes()))
+                .setTableFormatConfig(EngineVersion.portableTables().setBlockSize(sizes.blockBytes()))
                 .setWriteBufferSize(sizes.memtableBytes())
                 .setMaxWriteBufferNumber(sizes.memtablesMax());
         sortedFiles = new SortedFiles(directory, options, familyOptions, steps, FileChannel::open);
@@ -150,7 +148,7 @@ public final class RocksEngine implements AutoCloseable {
 
     /** Creates an empty engine that records the store's identity, and closes the engine. */
     public static void make(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
-        loadLibrary(directory.resolveSibling("native"));
+        NativeCode.load(null);
         try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Sizes.USUAL, List.of(families));
                 WriteBatch batch = new WriteBatch()) {
             engine.begin(0, batch);
@@ -172,27 +170,31 @@ public final class RocksEngine implements AutoCloseable {
      */
     public static RocksEngine open(Path directory, StoreIdentity identity, Sizes sizes, byte[]... families)
             throws IOException {
-        loadLibrary(directory.resolveSibling("native"));
+        NativeCode.load(null);
         return open(directory, identity, Purpose.USE, sizes, families);
     }
 
     /** Opens an engine that nobody uses, as {@link #open} does, but changes none of its files and takes no commits. */
     public static RocksEngine openToRead(Path directory, StoreIdentity identity, byte[]... families)
             throws IOException {
-        RocksDB.loadLibrary();
+        NativeCode.load(null);
         return open(directory, identity, Purpose.READ, Sizes.USUAL, families);
     }
 
     private static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes,
             byte[]... families) throws IOException {
+        EngineVersion.running().requireKnownFormats(directory);
         EngineFiles.requireOpenable(directory);
         try {
             RocksEngine engine = new RocksEngine(directory, identity, purpose, sizes, List.of(families));
             engine.requireIdentity();
             return engine;
         } catch (RocksDBException e) {
-            Path sorted = e.getStatus() == null || e.getStatus().getCode() == Status.Code.IOError ? null
-                    : EngineFiles.unreadableSortedFile(directory);
+            Path sorted = null;
+            if (e.getStatus() != null && e.getStatus().getCode() != Status.Code.IOError) {
+                EngineVersion.running().requireNoLaterWriter(directory, String.valueOf(e.getMessage()));
+                sorted = EngineFiles.unreadableSortedFile(directory);
+            }
             throw failed(sorted == null ? "cannot be opened" : "cannot be opened, and cannot read " + sorted, e);
         }
     }
@@ -209,7 +211,7 @@ public final class RocksEngine implements AutoCloseable {
         Path directory = store.resolve("engine");
         StoreIdentity former = StoreIdentity.read(file);
         StoreIdentity identity = new StoreIdentity(former.cluster(), former.role(), id, storageId, former.tag());
-        loadLibrary(directory.resolveSibling("native"));
+        NativeCode.load(null);
         EngineFiles.requireOpenable(directory);
         try (Options usual = new Options();
                 RocksEngine engine = open(directory, former, Sizes.USUAL,
@@ -238,15 +240,6 @@ public final class RocksEngine implements AutoCloseable {
         if (!own) {
             throw new IOException("its files belong to another store than identity.properties says");
         }
-    }
-
-    /**
-     * Unpacks RocksDB's native code into a directory. By default each start unpacks the code among the system's
-     * temporary files, where a killed process would leave it.
-     */
-    private static void loadLibrary(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
     }
 
     /**

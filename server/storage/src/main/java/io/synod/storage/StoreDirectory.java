@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   lock                      locked by the process that holds the directory; names that process
+ *   lock.jvm                  empty; keeps a second store of the same JVM from opening the file above
  *   store/                    appears whole or not at all
  *     identity.properties     the store's owner ({@link StoreIdentity})
  *     engine/                 the engine's files
@@ -45,20 +44,17 @@ public final class StoreDirectory implements AutoCloseable {
     /** The name of the file that holds a store's identity. */
     public static final String IDENTITY = "identity.properties";
 
-    /**
-     * The directories that this JVM holds, by their real paths. Closing any channel to a lock file would release the
-     * process's lock on it, so a second store in the same JVM must not even open that file.
-     */
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    /** The lock lies behind the holder's name, because Windows lets no other process read locked bytes. */
+    private static final int NAME_BYTES_MAX = 64;
 
     private final Path path;
-    private final Path realPath;
+    private final FileChannel guardFile;
     private final FileChannel lockFile;
     private final StoreIdentity identity;
 
-    private StoreDirectory(Path path, Path realPath, FileChannel lockFile, StoreIdentity identity) {
+    private StoreDirectory(Path path, FileChannel guardFile, FileChannel lockFile, StoreIdentity identity) {
         this.path = path;
-        this.realPath = realPath;
+        this.guardFile = guardFile;
         this.lockFile = lockFile;
         this.identity = identity;
     }
@@ -70,40 +66,54 @@ public final class StoreDirectory implements AutoCloseable {
      * @throws StoreUnusableException if the directory is in use, foreign, damaged, or cannot be used
      */
     public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker) {
-        Path held = null;
+        FileChannel guardFile = null;
         FileChannel lockFile = null;
         try {
-            held = hold(Files.createDirectories(path).toRealPath(), property(fresh));
-            lockFile = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.READ,
-                    StandardOpenOption.WRITE);
+            guardFile = openToLock(Files.createDirectories(path).resolve("lock.jvm"));
+            guard(path, guardFile, property(fresh));
+            lockFile = openToLock(path.resolve("lock"));
             lock(path, lockFile, property(fresh));
-            StoreDirectory directory = new StoreDirectory(path, held, lockFile, identity(path, fresh, maker));
+            NativeCode.load(path);
+            StoreDirectory directory = new StoreDirectory(path, guardFile, lockFile, identity(path, fresh, maker));
             directory.requireSound(fresh);
             directory.useFormat();
+            // Earlier releases unpacked the native code there, and a process that was killed left it behind.
+            StoreFiles.deleteTree(directory.file("native"));
             return directory;
         } catch (IOException e) {
-            close(held, lockFile);
+            close(lockFile);
+            close(guardFile);
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e + "; "
                     + property(fresh) + " names the directory", e);
         } catch (RuntimeException | Error e) {
-            close(held, lockFile);
+            close(lockFile);
+            close(guardFile);
             throw e;
         }
     }
 
-    private static Path hold(Path realPath, String property) {
-        if (!HELD.add(realPath)) {
-            throw new StoreUnusableException(
-                    property + " is '" + realPath + "', which another node of this process uses"
-                            + " (process " + ProcessHandle.current().pid() + "): close it, or set another directory");
+    private static FileChannel openToLock(Path file) throws IOException {
+        return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    /**
+     * Closing any channel to a lock file would release the process's lock on it, so a second store in the same JVM must
+     * not even open that file. The JVM's own table of locks refuses that store, even if it has another class loader.
+     */
+    private static void guard(Path path, FileChannel guardFile, String property) throws IOException {
+        try {
+            var unused = guardFile.tryLock(0, 1, true);
+        } catch (OverlappingFileLockException e) {
+            throw new StoreUnusableException(property + " is '" + path.toRealPath()
+                    + "', which another node of this process uses (process " + ProcessHandle.current().pid()
+                    + "): close it, or set another directory", e);
         }
-        return realPath;
     }
 
     private static void lock(Path path, FileChannel lockFile, String property) throws IOException {
         FileLock lock;
         try {
-            lock = lockFile.tryLock();
+            lock = lockFile.tryLock(NAME_BYTES_MAX, 1, false);
         } catch (OverlappingFileLockException e) {
             lock = null;
         }
@@ -125,7 +135,7 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     private static String holder(FileChannel lockFile) throws IOException {
-        ByteBuffer name = ByteBuffer.allocate(64);
+        ByteBuffer name = ByteBuffer.allocate(NAME_BYTES_MAX);
         lockFile.read(name, 0);
         String text = new String(name.array(), 0, name.position(), StandardCharsets.UTF_8).strip();
         return text.isEmpty() ? "the lock file does not name it" : text;
@@ -319,21 +329,17 @@ public final class StoreDirectory implements AutoCloseable {
     /** Releases the directory's lock. */
     @Override
     public void close() {
-        if (lockFile.isOpen()) {
-            close(realPath, lockFile);
-        }
+        close(lockFile);
+        close(guardFile);
     }
 
-    private static void close(@Nullable Path held, @Nullable FileChannel lockFile) {
+    private static void close(@Nullable FileChannel file) {
         try {
-            if (lockFile != null) {
-                lockFile.close();
+            if (file != null) {
+                file.close();
             }
         } catch (IOException e) {
             // The system releases the lock when the process ends.
-        }
-        if (held != null) {
-            HELD.remove(held);
         }
     }
 }

@@ -11,17 +11,23 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** File operations whose results survive a power cut. */
+/**
+ * File operations whose results survive a power cut. Java cannot open a directory on Windows, and so cannot sync it.
+ * NTFS writes changes of names to its journal in their order, and the sync of a changed file also writes that journal.
+ */
 public final class StoreFiles {
+
+    static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
     private StoreFiles() {}
 
     /** Writes a file whole or not at all. The file is durable on return. */
     public static void write(Path file, List<String> lines) throws IOException {
         Path whole = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(whole, lines, StandardCharsets.UTF_8);
+        Files.writeString(whole, lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
         sync(whole, StandardOpenOption.WRITE);
         move(whole, file);
     }
@@ -37,19 +43,29 @@ public final class StoreFiles {
     /** Renames a file or directory. The new name is durable on return. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        if (IS_WINDOWS && Files.isRegularFile(to)) {
+            sync(to, StandardOpenOption.WRITE);
+        }
         syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
     }
 
     /** Makes the names in a directory durable. */
     public static void syncDirectory(Path directory) throws IOException {
-        sync(directory, StandardOpenOption.READ);
+        if (!IS_WINDOWS) {
+            sync(directory, StandardOpenOption.READ);
+        }
     }
 
     /** Makes a directory and its contents durable. */
     public static void syncTree(Path directory) throws IOException {
         try (Stream<Path> walk = Files.walk(directory)) {
             for (Path path : walk.toList()) {
-                sync(path, StandardOpenOption.READ);
+                if (Files.isDirectory(path)) {
+                    syncDirectory(path);
+                } else {
+                    // Windows silently skips the sync of a file that is open only for reading.
+                    sync(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ);
+                }
             }
         }
     }
@@ -57,6 +73,15 @@ public final class StoreFiles {
     private static void sync(Path path, StandardOpenOption option) throws IOException {
         try (FileChannel channel = FileChannel.open(path, option)) {
             channel.force(true);
+        }
+    }
+
+    /** Gives a file that never changes a second name. A file system without links, such as exFAT, gets a copy. */
+    public static void linkOrCopy(Path file, Path target) throws IOException {
+        try {
+            Files.createLink(target, file);
+        } catch (IOException | UnsupportedOperationException ignored) {
+            Files.copy(file, target);
         }
     }
 

@@ -150,11 +150,9 @@ class StorageFaultsIT {
         void anAcceptorThatIsStartedOnAFullDiskVotesOnceThereIsRoom() {
             Feed feed = Feed.continuing(cluster);
             write(cluster, feed);
-            cluster.kill(HARMED);
-            // Without the native code that the last start unpacked, of which this one would have the room.
             long room = store(synod).toFile().getUsableSpace();
-            cluster.wipe(HARMED + "/store/native");
-            // The system gives back what a process had mapped a moment after that process is gone.
+            cluster.kill(HARMED);
+            // The system gives back the room of the native code a moment after the process that mapped it is gone.
             Await.until("there is room where that was", SOON,
                     () -> store(synod).toFile().getUsableSpace() > room + NATIVE_BYTES_MIN);
             volume.fill(HARDLY_ANY_LEFT);

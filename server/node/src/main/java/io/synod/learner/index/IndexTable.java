@@ -3,6 +3,7 @@ package io.synod.learner.index;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.storage.EngineVersion;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Cache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -111,7 +111,7 @@ final class IndexTable implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.ERROR_LEVEL).setStatsDumpPeriodSec(0)
                 .setTargetFileSizeBase(MEMTABLE_BYTES / 2)
                 .setTableFormatConfig(
-                        new BlockBasedTableConfig().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
+                        EngineVersion.portableTables().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
                                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
         try {
             db = RocksDB.open(options, directory.toString());

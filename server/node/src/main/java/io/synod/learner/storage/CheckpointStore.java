@@ -256,7 +256,7 @@ public final class CheckpointStore {
     public synchronized void linkForBackup(Path target, long first) throws IOException {
         for (Entry<Checkpoint> linked : catalog.forBackup(logId.get(), first)) {
             Path file = file(linked.name(), linked.instance());
-            Files.createLink(target.resolve(file.getFileName()), file);
+            StoreFiles.linkOrCopy(file, target.resolve(file.getFileName()));
         }
     }
 

@@ -63,12 +63,7 @@ final class SetAside {
     private static void linkCheckpoints(Path from, Path to) throws IOException {
         Path checkpoints = Files.createDirectory(to.resolve(CheckpointStore.DIRECTORY));
         for (Path file : CheckpointFiles.in(from.resolve(CheckpointStore.DIRECTORY))) {
-            Path target = checkpoints.resolve(file.getFileName());
-            try {
-                Files.createLink(target, file);
-            } catch (IOException | UnsupportedOperationException ignored) {
-                Files.copy(file, target);
-            }
+            StoreFiles.linkOrCopy(file, checkpoints.resolve(file.getFileName()));
         }
     }
 

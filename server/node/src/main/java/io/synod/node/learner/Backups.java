@@ -11,10 +11,12 @@ import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.node.schema.JsonDoc;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -203,8 +205,9 @@ public final class Backups {
         List<BackupFile> files = new ArrayList<>();
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                files.add(new BackupFile(directory.relativize(file).toString(), Files.size(file),
-                        withChecksums ? checksum(file) : null));
+                // The caller may run on another system than this node.
+                String path = directory.relativize(file).toString().replace(File.separatorChar, '/');
+                files.add(new BackupFile(path, Files.size(file), withChecksums ? checksum(file) : null));
             }
         }
         return files;
@@ -232,8 +235,12 @@ public final class Backups {
         if (directory == null) {
             return null;
         }
-        Path file = directory.resolve(path).normalize();
-        return file.startsWith(directory) && Files.isRegularFile(file) ? file : null;
+        try {
+            Path file = directory.resolve(path).normalize();
+            return file.startsWith(directory) && Files.isRegularFile(file) ? file : null;
+        } catch (InvalidPathException e) {
+            return null;
+        }
     }
 
     private void drop(String name) {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -82,12 +83,14 @@ final class StagedBackup {
     }
 
     private Path resolve(String name) {
-        if (name.indexOf('\0') < 0) {
+        try {
             Path file = path.resolve(name).normalize();
             if (FOLDERS.stream().map(path::resolve)
                     .anyMatch(folder -> file.startsWith(folder) && !file.equals(folder))) {
                 return file;
             }
+        } catch (InvalidPathException e) {
+            // The refusal below also fits a name that this system allows no file to have.
         }
         throw ProblemException.badRequest("file must be a path below " + String.join(" or ", FOLDERS));
     }

@@ -206,7 +206,7 @@ final class StoreRig implements StoreReports, AutoCloseable {
                 Path target = to.resolve(from.relativize(path).toString());
                 if (Files.isDirectory(path)) {
                     Files.createDirectories(target);
-                } else if (!path.endsWith("LOCK") && !path.toString().contains("/native/")) {
+                } else if (!path.endsWith("LOCK")) {
                     Files.createDirectories(Objects.requireNonNull(target.getParent()));
                     Files.copy(path, target);
                 }
