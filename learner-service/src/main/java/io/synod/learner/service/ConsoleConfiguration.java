@@ -14,8 +14,8 @@ import io.synod.node.api.NodeApi;
 import io.synod.node.http.Binding;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.reading.Subscribers;
-import io.synod.node.report.NodeJson;
 import io.synod.node.report.NodeReport;
+import io.synod.node.schema.RecordJson;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.Node;
@@ -40,6 +40,7 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The console: {@code GET /} of a learner or replica, its scripts and styles, and {@code GET /api/cluster}. */
 @Configuration(proxyBeanMethods = false)
@@ -65,7 +66,9 @@ public class ConsoleConfiguration implements WebMvcConfigurer {
         PeerDirectory peers = server.transport().peers();
         NodeId self = server.core().identity().nodeId();
         ClusterView view = new ClusterView(
-                new ClusterView.Self(self, () -> NodeJson.VIEWS.valueToTree(report.describe()), () -> isReady(health)),
+                new ClusterView.Self(self,
+                        () -> JsonMapper.shared().readTree(RecordJson.bytesOfView(report.describe())),
+                        () -> isReady(health)),
                 () -> addresses(node, peers), () -> node.memberships().newest().quorums(),
                 clientServices, calls, System::nanoTime);
         ClusterHandler.Abilities abilities = new ClusterHandler.Abilities(

@@ -6,7 +6,6 @@ import io.synod.learner.log.DeliveredLog;
 import io.synod.node.api.ReadApi;
 import io.synod.node.http.Binding;
 import io.synod.node.reading.Subscribers;
-import io.synod.node.reading.ValueJson;
 import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -14,7 +13,6 @@ import org.springframework.web.socket.config.annotation.EnableWebSocket;
 import org.springframework.web.socket.config.annotation.WebSocketConfigurer;
 import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
 import org.springframework.web.socket.server.standard.ServletServerContainerFactoryBean;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Serves {@link ReadApi#WEB_SOCKET}. */
 @Configuration(proxyBeanMethods = false)
@@ -26,10 +24,8 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
 
     private final ValuesWebSocketHandler handler;
 
-    LearnerWebSocketConfiguration(
-            DeliveredLog log, JsonMapper mapper, Subscribers subscribers, PropertyValues properties) {
-        this.handler = new ValuesWebSocketHandler(log, new ValueJson(mapper), subscribers,
-                Subscribers.silenceNanosMax(properties));
+    LearnerWebSocketConfiguration(DeliveredLog log, Subscribers subscribers, PropertyValues properties) {
+        this.handler = new ValuesWebSocketHandler(log, subscribers, Subscribers.silenceNanosMax(properties));
     }
 
     @Bean

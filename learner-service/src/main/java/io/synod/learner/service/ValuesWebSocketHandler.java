@@ -7,7 +7,6 @@ import io.synod.node.reading.SubscriberSocket;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.Subscription;
 import io.synod.node.reading.SubscriptionEnd;
-import io.synod.node.reading.ValueJson;
 import jakarta.websocket.Session;
 import java.io.IOException;
 import java.util.List;
@@ -38,14 +37,12 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
     private static final String SEND_TIMEOUT = "org.apache.tomcat.websocket.BLOCKING_SEND_TIMEOUT";
 
     private final DeliveredLog delivered;
-    private final ValueJson json;
     private final Subscribers subscribers;
     private final long silenceNanosMax;
 
     /** @param silenceNanosMax after how long without a sign of life a client is let go */
-    ValuesWebSocketHandler(DeliveredLog delivered, ValueJson json, Subscribers subscribers, long silenceNanosMax) {
+    ValuesWebSocketHandler(DeliveredLog delivered, Subscribers subscribers, long silenceNanosMax) {
         this.delivered = delivered;
-        this.json = json;
         this.subscribers = subscribers;
         this.silenceNanosMax = silenceNanosMax;
     }
@@ -69,7 +66,7 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
         session.getBasicRemote().setBatchingAllowed(!binary);
         subscribers.subscribe(subscription, connection,
                 binary ? new Frames.Binary(connection, delivered, protocol)
-                        : new Frames.Json(connection, json, delivered),
+                        : new Frames.Json(connection, delivered),
                 silenceNanosMax, subscriber -> socket.getAttributes().put(SUBSCRIBER, subscriber));
     }
 

@@ -16,7 +16,6 @@ import io.synod.node.reading.Frames;
 import io.synod.node.reading.PageRooms;
 import io.synod.node.reading.SubscriberSocket;
 import io.synod.node.reading.Subscribers;
-import io.synod.node.reading.ValueJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.Labels;
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.servlet.MockMvc;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The values of other streams cost a waiting reader nothing, through any door. */
 @Timeout(30)
@@ -115,7 +113,7 @@ class QuietReadersTests {
         subscribers.subscribe(
                 subscribers.admit(
                         Map.of("stream", new String[] {stream}, "progress", new String[] {String.valueOf(progress)})),
-                client, new Frames.Json(client, new ValueJson(JsonMapper.shared()), log), LONG, _ -> {});
+                client, new Frames.Json(client, log), LONG, _ -> {});
         return client.frames;
     }
 

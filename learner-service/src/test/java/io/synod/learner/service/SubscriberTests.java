@@ -25,7 +25,6 @@ import io.synod.node.reading.SubscriberSocket;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.Subscription;
 import io.synod.node.reading.SubscriptionEnd;
-import io.synod.node.reading.ValueJson;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import jakarta.websocket.RemoteEndpoint;
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.Timeout;
 import org.mockito.InOrder;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketSession;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What a subscriber does whose client does not. */
 @Timeout(30)
@@ -61,7 +59,7 @@ class SubscriberTests {
     private Subscriber subscriber(long silenceNanosMax) {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
-        return new Subscriber(connection, new Frames.Json(connection, new ValueJson(new JsonMapper()), log), log,
+        return new Subscriber(connection, new Frames.Json(connection, log), log,
                 Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(Interest.ALL), silenceNanosMax);
     }
 
@@ -96,7 +94,7 @@ class SubscriberTests {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         Subscriber subscriber = new Subscriber(connection,
-                new Frames.Json(connection, new ValueJson(new JsonMapper()), log),
+                new Frames.Json(connection, log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
                 watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
@@ -114,7 +112,7 @@ class SubscriberTests {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         Subscriber subscriber = new Subscriber(connection,
-                new Frames.Json(connection, new ValueJson(new JsonMapper()), log),
+                new Frames.Json(connection, log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
                 watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(_ -> {});
@@ -174,7 +172,7 @@ class SubscriberTests {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         Subscriber subscriber = new Subscriber(connection,
-                new Frames.Json(connection, new ValueJson(new JsonMapper()), damaged), damaged,
+                new Frames.Json(connection, damaged), damaged,
                 Subscription.of(Map.of("from", new String[] {"1"}), damaged), watch.follow(Interest.ALL),
                 TimeUnit.SECONDS.toNanos(60));
         assertThat(end(subscriber)).isEqualTo(SubscriptionEnd.Kind.DAMAGED);

@@ -1,11 +1,11 @@
 package io.synod.service;
 
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.synod.config.ClientServices;
 import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
-import io.synod.node.report.NodeJson;
 import io.synod.node.report.NodeReport;
 import io.synod.node.status.DatagramAccess;
 import io.synod.node.status.StoreProbe;
@@ -20,6 +20,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Metrics, health and the report of a node. */
 @Configuration(proxyBeanMethods = false)
@@ -75,7 +76,10 @@ class NodeObservabilityConfiguration {
 
     @Bean
     EndpointJsonMapper endpointJsonMapper() {
-        return () -> NodeJson.VIEWS;
+        JsonMapper withoutNulls = JsonMapper.builder().changeDefaultPropertyInclusion(
+                inclusion -> inclusion.withValueInclusion(Include.NON_NULL).withContentInclusion(Include.NON_NULL))
+                .build();
+        return () -> withoutNulls;
     }
 
     @Bean

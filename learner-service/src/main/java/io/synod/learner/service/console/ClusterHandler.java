@@ -7,8 +7,10 @@ import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.protocol.membership.Membership;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Answers {@link NodeApi#CLUSTER} with the cluster as this learner can see it, for the console. */
 public final class ClusterHandler implements Handler {
@@ -44,10 +46,12 @@ public final class ClusterHandler implements Handler {
         Membership present = membership.get();
         ClusterView.Look look = view.look();
         Verdict verdict = look.verdict();
-        request.json(new Cluster(name, self, present.quorums().phase1(), present.quorums().phase2(),
+        Cluster cluster = new Cluster(name, self, present.quorums().phase1(), present.quorums().phase2(),
                 abilities.canTrim(), abilities.clientServices().getAsInt(), subscribers.getAsInt(),
                 abilities.subscribersMax(), present.number(), look.members(),
                 new Cluster.Verdict(verdict.level().label(), verdict.title(), verdict.text()),
-                look.report().leaderName(), look.decideMillis(), look.clientMillis()));
+                look.report().leaderName(), look.decideMillis(), look.clientMillis());
+        // The views of the members are trees of Jackson, which only its mapper writes.
+        request.json(HttpURLConnection.HTTP_OK, JsonMapper.shared().writeValueAsBytes(cluster));
     }
 }

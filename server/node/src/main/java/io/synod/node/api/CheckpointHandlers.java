@@ -8,13 +8,13 @@ import io.synod.node.http.Request;
 import io.synod.node.learner.CheckpointCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.RecordJson;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Answers the calls of {@link CheckpointApi}, with the conditional requests of RFC 9110, 13.2.2. Thread-safe. */
 public final class CheckpointHandlers {
@@ -70,7 +70,7 @@ public final class CheckpointHandlers {
                 });
         request.exchange().setHeader("ETag", CheckpointCalls.tag(stored.checkpoint()));
         request.json(stored.isNew() ? HttpURLConnection.HTTP_CREATED : HttpURLConnection.HTTP_OK,
-                JsonMapper.shared().writeValueAsBytes(CheckpointCalls.Described.of(stored.checkpoint())));
+                RecordJson.bytes(CheckpointCalls.Described.of(stored.checkpoint())));
     }
 
     private static void requirePreconditions(Request request, @Nullable Checkpoint present) throws IOException {

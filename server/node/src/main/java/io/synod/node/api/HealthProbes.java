@@ -9,6 +9,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.node.report.NodeReport;
 import io.synod.node.schema.JsonDoc;
+import io.synod.node.schema.RecordJson;
 import io.synod.node.status.NodeViews;
 import io.synod.runtime.EventLoop;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers the probes of health for a node with a learner that runs without Spring Boot, by the rules of a service's
@@ -54,7 +54,7 @@ public final class HealthProbes {
         };
         Health health = new Health(isUp ? "UP" : group.equals("liveness") ? "DOWN" : "OUT_OF_SERVICE", null, null);
         // A probe gets its status whatever it accepts.
-        byte[] json = JsonMapper.shared().writeValueAsBytes(health);
+        byte[] json = RecordJson.bytes(health);
         request.begin(isUp ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE, Call.JSON, json.length)
                 .write(json);
     }

@@ -16,13 +16,12 @@ import io.synod.node.access.Tickets;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
-import io.synod.node.report.NodeJson;
 import io.synod.node.report.NodeReport;
 import io.synod.node.schema.JsonDoc;
+import io.synod.node.schema.RecordJson;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The calls that show a node, and those that give pages access to it. */
 public final class NodeApi {
@@ -50,7 +49,7 @@ public final class NodeApi {
             .answer(200, "Node, cluster, loop, transport, peers, and the view of each of its roles",
                     json(NodeReport.Descriptor.class, null))
             .handledBy(served -> request -> request.json(HttpURLConnection.HTTP_OK,
-                    NodeJson.VIEWS.writeValueAsBytes(served.report().describe())));
+                    RecordJson.bytesOfView(served.report().describe())));
 
     static final Call TICKETS = new Call("POST", "/api/tickets", "takeTicket",
             "Take a ticket for one WebSocket")
@@ -63,8 +62,8 @@ public final class NodeApi {
                     "pages of https://elsewhere.example may change nothing here; paxos.learner.allowed-origins"
                             + " allows them",
                     FOREIGN_ORIGIN)
-            .handledBy(served -> request -> request.json(HttpURLConnection.HTTP_CREATED, JsonMapper.shared()
-                    .writeValueAsBytes(new Ticket(served.tickets().give(request.caller()), Tickets.SECONDS))));
+            .handledBy(served -> request -> request.json(HttpURLConnection.HTTP_CREATED,
+                    RecordJson.bytes(new Ticket(served.tickets().give(request.caller()), Tickets.SECONDS))));
 
     /** In a service Spring Boot answers. An embedded member binds this call to {@link HealthProbes}. */
     public static final Call HEALTH = new Call("GET", "/actuator/health", "readHealth", "Health")

@@ -15,7 +15,7 @@ import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.Subscriber;
 import io.synod.node.reading.Subscribers;
-import io.synod.node.reading.ValueJson;
+import io.synod.node.schema.RecordJson;
 import io.synod.protocol.SessionId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +24,6 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes a range of the delivered log, or the log as it grows, as one line of JSON for each value. The request's own
@@ -44,7 +43,6 @@ final class ValueLines {
 
     private final DeliveredLog log;
     private final Subscribers subscribers;
-    private final ValueJson json = new ValueJson(JsonMapper.shared());
 
     ValueLines(DeliveredLog log, Subscribers subscribers) {
         this.log = log;
@@ -218,7 +216,7 @@ final class ValueLines {
             left--;
             isInAppend = hasMore;
             try {
-                String line = json.write(value);
+                String line = RecordJson.text(value);
                 OutputStream to = out();
                 to.write(line.getBytes(StandardCharsets.UTF_8));
                 to.write('\n');
@@ -230,7 +228,7 @@ final class ValueLines {
         private void writeProblem(ProblemException problem) throws IOException {
             OutputStream to = out();
             to.write("{\"problem\":".getBytes(StandardCharsets.UTF_8));
-            to.write(JsonMapper.shared().writeValueAsBytes(problem.members()));
+            to.write(RecordJson.bytes(problem.members()));
             to.write("}\n".getBytes(StandardCharsets.UTF_8));
             to.flush();
         }

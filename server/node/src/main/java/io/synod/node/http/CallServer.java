@@ -7,6 +7,7 @@ import io.synod.node.access.AuditTrail;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.node.reading.ReadProblems;
+import io.synod.node.schema.RecordJson;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Takes each request of a server through the same steps: it finds the entry, asks the guard, bounds the body, runs the
@@ -190,7 +190,7 @@ public final class CallServer {
         }
         Map<String, @Nullable Object> members = refusal.members();
         members.put("instance", request.rawPath());
-        byte[] json = JsonMapper.shared().writeValueAsBytes(members);
+        byte[] json = RecordJson.bytes(members);
         request.begin(refusal.status(), "application/problem+json", json.length).write(json);
     }
 

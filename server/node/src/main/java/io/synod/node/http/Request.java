@@ -3,6 +3,7 @@ package io.synod.node.http;
 import io.synod.node.access.Caller;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.RecordJson;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -19,8 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * What a handler sees of a request, and how it answers. A handler can read only the parameters that its entry
@@ -31,12 +32,15 @@ public final class Request {
     private static final String ACTUATOR_JSON = "application/vnd.spring-boot.actuator.";
     private static final int SHOWN_CHARS_MAX = 120;
 
+    /** A member of a body in JSON. For an object or an array, it holds only the first token. */
+    private record BodyMember(JsonToken token, String text) {}
+
     private final Exchange exchange;
     private final @Nullable Call call;
     private @Nullable Caller caller;
     private @Nullable Map<String, String[]> query;
     private @Nullable InputStream body;
-    private @Nullable JsonNode members;
+    private @Nullable Map<String, BodyMember> members;
     private boolean bodyBrokeOff;
     private @Nullable String audited;
 
@@ -202,19 +206,24 @@ public final class Request {
         if (members == null) {
             members = readMembers();
         }
-        JsonNode value = members.path(name);
-        if (value.isContainer()) {
+        BodyMember value = members.get(name);
+        if (value != null && value.token().isStructStart()) {
             throw ProblemException.badRequest(name + " must be a text or a number");
         }
-        return value.isMissingNode() || value.isNull() ? inQuery(name) : value.asString();
+        return value == null || value.token() == JsonToken.VALUE_NULL ? inQuery(name) : value.text();
     }
 
     /** A body that is JSON is taken whatever its content type says, because {@code curl -d} calls it a form. */
-    private JsonNode readMembers() throws IOException {
+    private Map<String, BodyMember> readMembers() throws IOException {
         String wrong;
-        try {
-            JsonNode read = JsonMapper.shared().readTree(body().readAllBytes());
-            if (read.isObject() || read.isMissingNode()) {
+        try (JsonParser parser = RecordJson.parserOf(body().readAllBytes())) {
+            Map<String, BodyMember> read = new LinkedHashMap<>();
+            JsonToken first = parser.nextToken();
+            while (first == JsonToken.START_OBJECT && parser.nextName() != null) {
+                read.put(parser.currentName(), new BodyMember(parser.nextToken(), parser.getString()));
+                parser.skipChildren();
+            }
+            if (first == null || first == JsonToken.START_OBJECT && parser.nextToken() == null) {
                 return read;
             }
             wrong = "the body cannot be read as JSON: it must be a JSON object";
@@ -264,7 +273,7 @@ public final class Request {
 
     /** Answers 200 with the JSON of a record. */
     public void json(Object answer) throws IOException {
-        json(HttpURLConnection.HTTP_OK, JsonMapper.shared().writeValueAsBytes(answer));
+        json(HttpURLConnection.HTTP_OK, RecordJson.bytes(answer));
     }
 
     /** Answers with JSON that is already written. With its length known, a short answer is one packet. */
@@ -274,12 +283,7 @@ public final class Request {
 
     /** Answers 200 with the JSON of a large record, which is written in parts and never lies in memory as a whole. */
     public void largeJson(Object answer) throws IOException {
-        try {
-            JsonMapper.shared().writeValue(begin(HttpURLConnection.HTTP_OK, jsonType(), Exchange.UNKNOWN_LENGTH),
-                    answer);
-        } catch (JacksonException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
-        }
+        RecordJson.writeTo(answer, begin(HttpURLConnection.HTTP_OK, jsonType(), Exchange.UNKNOWN_LENGTH));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.synod.node.reading;
 
 import io.synod.learner.log.DeliveredLog;
+import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -36,14 +37,12 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
     final class Json extends DeliveredValue.Maker implements Frames {
 
         private final SubscriberSocket remote;
-        private final ValueJson json;
         private final DeliveredLog log;
         private LogId logId = LogId.UNKNOWN;
         private String logText = LogId.UNKNOWN.toString();
 
-        public Json(SubscriberSocket remote, ValueJson json, DeliveredLog log) {
+        public Json(SubscriberSocket remote, DeliveredLog log) {
             this.remote = remote;
-            this.json = json;
             this.log = log;
         }
 
@@ -55,7 +54,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
             try {
-                remote.sendText(json.write(value));
+                remote.sendText(RecordJson.text(value));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

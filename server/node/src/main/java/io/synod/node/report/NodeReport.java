@@ -45,7 +45,7 @@ public final class NodeReport {
     /** A loop that is well comes round about every second; one that has not for this long is stuck. */
     public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** All that is shown. {@link NodeJson} writes it. */
+    /** All that is shown. {@link io.synod.node.schema.RecordJson#bytesOfView} writes it. */
     @JsonDoc(name = "Node", value = "For people and the command line; the inner members may change with a version")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Descriptor(

@@ -1,4 +1,4 @@
-/** Describes JSON for {@code openapi.json}. */
+/** Writes records as JSON, and describes that JSON for {@code openapi.json}. */
 @NullMarked
 package io.synod.node.schema;
 

@@ -9,7 +9,6 @@ import io.synod.node.reading.SubscriberSocket;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.Subscription;
 import io.synod.node.reading.SubscriptionEnd;
-import io.synod.node.reading.ValueJson;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +20,6 @@ import java.util.Base64;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The server's end of {@code /ws/values} (RFC 6455), without extensions. It sends frames of any kind, and takes only
@@ -82,7 +80,7 @@ final class ServerWebSocket implements SubscriberSocket {
         ServerWebSocket socket = new ServerWebSocket(exchange.connection());
         subscribers.subscribe(subscription, socket,
                 protocol != null ? new Frames.Binary(socket, log, protocol)
-                        : new Frames.Json(socket, new ValueJson(JsonMapper.shared()), log),
+                        : new Frames.Json(socket, log),
                 silenceNanosMax, started -> socket.subscriber = started);
         Subscriber started = socket.subscriber;
         if (started != null) {
