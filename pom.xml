@@ -249,6 +249,11 @@
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms256m</arg>
             </compilerArgs>
+            <!-- Only the main code is compiled as a module. Tests and the linters' pass have everything on the class path. -->
+            <useModulePath>false</useModulePath>
+            <testExcludes>
+              <exclude>module-info.java</exclude>
+            </testExcludes>
           </configuration>
           <executions>
             <!--
@@ -291,6 +296,9 @@
                 -->
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-classfile,-path,-processing,-requires-automatic,-serial,-this-escape</arg>
+                  <!-- All sources are named. On a source path with the main sources, javac would find their module-info.java. -->
+                  <arg>-sourcepath</arg>
+                  <arg>${project.build.testSourceDirectory}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne \
@@ -345,6 +353,7 @@
           <configuration>
             <forkCount>${synod.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
+            <useModulePath>false</useModulePath>
             <argLine>${synod.test.jvm-args} ${synod.test.jit-args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <includes>
@@ -440,6 +449,8 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <configuration>
             <doclint>none</doclint>
+            <!-- As modules, the artifacts that export nothing to applications would have no documentation at all. -->
+            <legacyMode>true</legacyMode>
             <quiet>true</quiet>
           </configuration>
           <executions>
@@ -671,6 +682,10 @@
       </activation>
       <modules>
         <module>tools/system-tests/boot-4.0</module>
+        <module>tools/system-tests/samples</module>
+        <module>tools/system-tests/samples/boot-3.5</module>
+        <module>tools/system-tests/samples/kafka-streams</module>
+        <module>tools/system-tests/samples/module-path</module>
       </modules>
       <properties>
         <synod.jar.excludes>nothing</synod.jar.excludes>

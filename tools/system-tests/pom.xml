@@ -276,6 +276,48 @@
         <synod.images.compile>true</synod.images.compile>
         <synod.tags>${groups}</synod.tags>
       </properties>
+      <dependencies>
+        <!-- For the build order alone: SamplesIT runs what these modules have packaged. -->
+        <dependency>
+          <groupId>io.synod</groupId>
+          <artifactId>synod-sample-boot-3.5</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.synod</groupId>
+          <artifactId>synod-sample-kafka-streams</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.synod</groupId>
+          <artifactId>synod-sample-module-path</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- A test that is named by -Dit.test runs, whichever tier it belongs to. -->
     <profile>

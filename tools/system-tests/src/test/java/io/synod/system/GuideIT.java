@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,26 +20,18 @@ class GuideIT {
 
     private static final Pattern PROGRAM = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
-    private static Optional<Path> java21() throws IOException {
-        String named = System.getenv("SYNOD_JAVA_21");
-        Path usual = Path.of("/usr/lib/jvm");
-        try (Stream<Path> homes =
-                named != null ? Stream.of(Path.of(named))
-                        : Files.isDirectory(usual) ? Files.list(usual) : Stream.of()) {
-            return homes.filter(home -> (named != null || home.getFileName().toString().matches(".*\\b21\\b.*"))
-                    && Files.isExecutable(home.resolve("bin/javac"))).findFirst();
-        }
+    /** Returns the source of the class {@code Ledger}. */
+    static String program() throws IOException {
+        Matcher program = PROGRAM.matcher(Files.readString(Synod.root().resolve("docs/guide.md")));
+        assertThat(program.find()).isTrue();
+        return program.group(1);
     }
 
     @Test
     void itCountsOnFromRunToRun(@TempDir Path directory) throws Exception {
-        Optional<Path> home = java21();
-        Requirement.JAVA21.orSkip(GuideIT.class, home.isPresent());
-        String java = home.orElseThrow().resolve("bin/java").toString();
-        Matcher program = PROGRAM.matcher(Files.readString(Synod.root().resolve("docs/guide.md")));
-        assertThat(program.find()).isTrue();
-        Files.writeString(directory.resolve("Ledger.java"), program.group(1));
-        String classPath = Synod.root().resolve("examples/ledger/target/lib") + "/*";
+        String java = Program.java21(GuideIT.class);
+        Files.writeString(directory.resolve("Ledger.java"), program());
+        String classPath = Program.libraries() + "/*";
 
         assertThat(run(directory, java, "--version")).containsPattern("^\\w+ 21\\b");
         for (String balance : List.of("500", "1000")) {

@@ -8,10 +8,6 @@ import io.synod.Log;
 import io.synod.embedded.EmbeddedSynod;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -88,7 +84,7 @@ class OpenApiIT {
     @Test
     void anEmbeddedMemberAnswersEveryCallAsItIsDescribed(@TempDir Path directory) throws IOException {
         isMember = true;
-        int port = freeMemberPort();
+        int port = FreePorts.ofMember();
         address = "127.0.0.1:" + (port + NodeType.HTTP_ABOVE_UDP);
         try (http;
                 var member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
@@ -111,19 +107,6 @@ class OpenApiIT {
             operations();
         }
         requireAllSeen();
-    }
-
-    /** Returns a free UDP port whose HTTP port is free too. */
-    private static int freeMemberPort() throws IOException {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        while (true) {
-            try (ServerSocket tcp = new ServerSocket(0, 1, loopback);
-                    DatagramSocket udp = new DatagramSocket(tcp.getLocalPort() - NodeType.HTTP_ABOVE_UDP, loopback)) {
-                return udp.getLocalPort();
-            } catch (BindException _) {
-                // The next round tries another pair.
-            }
-        }
     }
 
     private void requireAllSeen() {

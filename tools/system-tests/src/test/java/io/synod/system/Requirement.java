@@ -25,6 +25,8 @@ enum Requirement {
     OPENSSL("the command openssl"),
     /** A JDK of the oldest version that applications may have. */
     JAVA21("a JDK 21 under /usr/lib/jvm, or where SYNOD_JAVA_21 says"),
+    /** Wine, and a JDK for Windows that it runs. */
+    WINE("the command wine, and a JDK 21 for Windows with bin/msvcp140.dll where SYNOD_JAVA_WINDOWS says"),
     /** Rules of the firewall. */
     FIREWALL("root and iptables"),
     /** File systems in files, mounted by this process. */

@@ -1,0 +1,31 @@
+/**
+ * The protocol and the roles. None of it is API. The module is open, because synod-testing and the starter use it from
+ * the class path or as automatic modules, and because the node writes its records by reflection.
+ */
+@SuppressWarnings("module") // the modules that the exports name are compiled later
+open module synod.common {
+    requires java.net.http;
+    requires static jdk.jfr;
+    requires static org.jspecify;
+
+    exports io.synod.acceptor to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.catchup to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.client to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.cluster to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.link to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.proposer to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.codec to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.entry to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.membership to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.message to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.seal to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.stream to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.retention to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.role to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.runtime to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.submission to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.udp to synod.client, synod.embedded, synod.node, synod.storage;
+}

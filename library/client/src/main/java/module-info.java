@@ -1,0 +1,23 @@
+/**
+ * The log with its streams, replicated objects and locks. An application opens the packages of its replicated objects
+ * to this module. The module is open itself, because synod-embedded and synod-testing call its private members, also
+ * from the class path.
+ */
+@SuppressWarnings("module") // the modules that the exports name are compiled later
+open module synod.client {
+    requires synod.common;
+    requires java.net.http;
+    // The library makes stored objects without running their constructors.
+    requires jdk.unsupported;
+    requires static org.jspecify;
+
+    exports io.synod;
+    exports io.synod.lock;
+
+    exports io.synod.internal to synod.embedded;
+    exports io.synod.internal.append to synod.embedded;
+    exports io.synod.internal.attach to synod.embedded;
+    exports io.synod.internal.read to synod.embedded;
+    exports io.synod.internal.replicate to synod.embedded;
+    exports io.synod.internal.state to synod.embedded;
+}

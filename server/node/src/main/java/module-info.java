@@ -1,0 +1,35 @@
+/**
+ * A node with any set of roles. None of it is API. The module is open, because synod-testing uses it from the class
+ * path or as an automatic module.
+ */
+@SuppressWarnings("module") // the modules that the exports name are compiled later
+open module synod.node {
+    requires synod.common;
+    requires synod.storage;
+    requires com.fasterxml.jackson.annotation;
+    requires rocksdbjni;
+    requires tools.jackson.core;
+    requires static jdk.management;
+    requires static org.jspecify;
+
+    exports io.synod.acceptor.storage to synod.embedded;
+    exports io.synod.learner.index to synod.embedded;
+    exports io.synod.learner.log to synod.embedded;
+    exports io.synod.learner.peer to synod.embedded;
+    exports io.synod.learner.storage to synod.embedded;
+    exports io.synod.node to synod.embedded;
+    exports io.synod.node.acceptor to synod.embedded;
+    exports io.synod.node.access to synod.embedded;
+    exports io.synod.node.api to synod.embedded;
+    exports io.synod.node.client to synod.embedded;
+    exports io.synod.node.http to synod.embedded;
+    exports io.synod.node.learner to synod.embedded;
+    exports io.synod.node.newlog to synod.embedded;
+    exports io.synod.node.part to synod.embedded;
+    exports io.synod.node.problem to synod.embedded;
+    exports io.synod.node.proposer to synod.embedded;
+    exports io.synod.node.reading to synod.embedded;
+    exports io.synod.node.report to synod.embedded;
+    exports io.synod.node.schema to synod.embedded;
+    exports io.synod.node.status to synod.embedded;
+}

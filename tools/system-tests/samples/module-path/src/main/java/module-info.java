@@ -1,0 +1,5 @@
+module sample {
+    requires synod.embedded;
+
+    opens sample to synod.client;
+}

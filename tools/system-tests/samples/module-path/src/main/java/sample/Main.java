@@ -1,0 +1,59 @@
+package sample;
+
+import io.synod.Command;
+import io.synod.Query;
+import io.synod.Replicated;
+import io.synod.Synod;
+import io.synod.embedded.EmbeddedSynod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Has what needs the library's reflection: types that are not public, and a class whose constructor has arguments. */
+public class Main {
+
+    record Amount(long cents) {}
+
+    static final class Entry {
+        private final Amount amount;
+
+        Entry(Amount amount) {
+            this.amount = amount;
+        }
+    }
+
+    interface Total {
+        @Command
+        void add(Entry entry);
+
+        @Query
+        long get();
+    }
+
+    static class InMemoryTotal implements Total {
+        private final List<Entry> entries = new ArrayList<>();
+
+        @Override
+        public void add(Entry entry) {
+            entries.add(entry);
+        }
+
+        @Override
+        public long get() {
+            return entries.stream().mapToLong(entry -> entry.amount.cents()).sum();
+        }
+    }
+
+    public static void main(String[] args) throws IOException {
+        try (Synod synod = EmbeddedSynod.member(0, args[1]).directory(Path.of(args[0])).start();
+                Replicated<Total> total = synod.replicate("total", Total.class, new InMemoryTotal())) {
+            // So many instances fill several blocks of a sorted file, whose index then has evenly spread keys.
+            for (int i = 0; i < 500; i++) {
+                total.call().add(new Entry(new Amount(1)));
+            }
+            System.out.println("total " + total.read().get());
+            System.in.readAllBytes();
+        }
+    }
+}
