@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Has what needs the library's reflection: types that are not public, and a class whose constructor has arguments. */
+/** Has what needs reflection: types that are not public, a default method, and a constructor with arguments. */
 public class Main {
 
     record Amount(long cents) {}
@@ -29,6 +29,10 @@ public class Main {
 
         @Query
         long get();
+
+        default void addCent() {
+            add(new Entry(new Amount(1)));
+        }
     }
 
     static class InMemoryTotal implements Total {
@@ -50,7 +54,7 @@ public class Main {
                 Replicated<Total> total = synod.replicate("total", Total.class, new InMemoryTotal())) {
             // So many instances fill several blocks of a sorted file, whose index then has evenly spread keys.
             for (int i = 0; i < 500; i++) {
-                total.call().add(new Entry(new Amount(1)));
+                total.call().addCent();
             }
             System.out.println("total " + total.read().get());
             System.in.readAllBytes();

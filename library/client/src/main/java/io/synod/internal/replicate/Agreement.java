@@ -29,6 +29,9 @@ final class Agreement {
      */
     static final long REPORTS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** This sender never reports. */
+    private static final long UNKNOWN_COPY = Long.MIN_VALUE;
+
     private static final int CHECKS_MAX = 64;
     private static final int PLACES_MAX = 1_024;
 
@@ -79,7 +82,12 @@ final class Agreement {
         }
     }
 
-    /** Returns whether another copy is known to run. */
+    /** Says that this copy has left out notices, so that its first check waits for copies which it does not know. */
+    void onNoticesMissed() {
+        others.add(UNKNOWN_COPY);
+    }
+
+    /** Returns whether another copy may run. */
     boolean hasOthers() {
         return !others.isEmpty();
     }
@@ -143,6 +151,11 @@ final class Agreement {
                 check.untilNanos = nowNanos + REPORTS_NANOS;
             }
         }
+    }
+
+    /** Says that this copy is held up by one entry. The reports that it waits for may stand behind that entry. */
+    void onHeldUp(long nowNanos) {
+        checks.values().forEach(check -> check.untilNanos = nowNanos + REPORTS_NANOS);
     }
 
     /** Takes another copy's report. */

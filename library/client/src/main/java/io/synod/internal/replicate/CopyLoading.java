@@ -131,6 +131,9 @@ final class CopyLoading {
             restore(newest);
             restored = newest.instance();
             parts.emit(new CopyEffect.FailThrough(newest.instance(), missed()));
+            if (found.through() > newest.instance()) {
+                parts.agreement().onNoticesMissed();
+            }
         } else if (hasRun) {
             parts.access().run(true, entries.machine()::reset);
         }

@@ -182,7 +182,10 @@ final class CopyWatch {
             phase = present;
             stepNanos = now;
             parts.status().clear(CopyStatus.Concern.STUCK);
-        } else if (now - stepNanos > STUCK_DEADLINES * deadlineNanos) {
+            return;
+        }
+        parts.agreement().onHeldUp(now);
+        if (now - stepNanos > STUCK_DEADLINES * deadlineNanos) {
             String span = " for more than " + TimeUnit.NANOSECONDS.toSeconds(STUCK_DEADLINES * deadlineNanos)
                     + " s, and answers no call";
             String text = phase == CopyEntries.Phase.WAITING

@@ -170,6 +170,8 @@ public final class ObjectCopy<T> {
             return InvocationHandler.invokeDefault(self, method, arguments);
         }
         Class<?> declaring = method.getDeclaringClass();
+        // On the module path a private lookup needs this library to read the application's module.
+        ObjectCopy.class.getModule().addReads(declaring.getModule());
         return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup()).unreflectSpecial(method, declaring)
                 .asFixedArity().bindTo(self).invokeWithArguments(arguments);
     }

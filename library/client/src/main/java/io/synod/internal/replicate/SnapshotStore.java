@@ -36,6 +36,9 @@ public final class SnapshotStore {
 
     private static final String NEW_OBJECT = "synod-new-object";
 
+    /** So many instances after a snapshot are quickly read, and their notices tell which other copies run. */
+    private static final long READ_ANYWAY = 100;
+
     /**
      * A state of the object.
      *
@@ -72,8 +75,9 @@ public final class SnapshotStore {
         /** Returns the last instance that the copy need not read; 0 for none. */
         public long through() {
             if (snapshot != null) {
-                return history == null || history.changedAt() > snapshot.instance() ? snapshot.instance()
-                        : Math.max(snapshot.instance(), history.instance());
+                boolean isUnchanged = history != null && history.changedAt() <= snapshot.instance()
+                        && history.instance() - snapshot.instance() > READ_ANYWAY;
+                return isUnchanged ? history.instance() : snapshot.instance();
             }
             if (history == null) {
                 return 0;

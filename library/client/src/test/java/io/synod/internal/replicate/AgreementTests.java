@@ -82,4 +82,31 @@ class AgreementTests {
         agreement.onReport(10, new Notice.Report(7, 2L, 0, null));
         assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(WRONG);
     }
+
+    @Test
+    void aCopyThatHasLeftOutNoticesDoubtsItsFirstExceptionAlthoughItKnowsNoOtherCopy() {
+        Agreement starting = new Agreement(1);
+        starting.onNoticesMissed();
+        var _ = starting.threw(7, "somewhere");
+        var _ = starting.begin(new Notice.Report(7, 1L, 1, null));
+        starting.reported(7, 0);
+
+        assertThat(starting.doubted()).isEqualTo(7);
+        assertThat(starting.judge(0)).isEqualTo(NOTHING);
+        assertThat(starting.judge(Agreement.REPORTS_NANOS)).isEqualTo(RIGHT);
+        assertThat(starting.hasOthers()).isFalse();
+    }
+
+    @Test
+    void aCopyThatIsHeldUpByACommandDoesNotTakeTheOthersForGone() {
+        Agreement slow = new Agreement(1);
+        slow.heardOf(2);
+        var _ = slow.begin(new Notice.Report(7, 1L, 1, null));
+        slow.reported(7, 0);
+
+        slow.onHeldUp(Agreement.REPORTS_NANOS);
+
+        assertThat(slow.judge(Agreement.REPORTS_NANOS)).isEqualTo(NOTHING);
+        assertThat(slow.hasOthers()).isTrue();
+    }
 }
