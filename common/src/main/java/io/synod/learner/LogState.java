@@ -104,7 +104,7 @@ public final class LogState {
             objects = new ObjectTable(instance - 1, false);
         }
         if (objects != null) {
-            objects.apply(instance, runs);
+            objects.apply(instance, batch, runs);
         }
         StreamTable streams = sessions.streams();
         hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);

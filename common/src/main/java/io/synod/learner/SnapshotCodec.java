@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *   from format 4 on: level (1), next level (1), first instance of the next level (8)
  *   only in format 6:
  *     has streams (1; the value is 0 or 1), objects are unknown through instance (8), that past is confirmed (1)
- *     objects: count (4), each: hash of the name (8), first changed at instance (8), last changed at instance (8)
+ *     objects: count (4), each:
+ *       hash of the name (8), first changed at instance (8), last changed at instance (8), time of that instance (8)
  *   values delivered (8), rolling hash (8)
  *   kept hashes: count (4), each: instance (8), hash (8)
  *   limits: sessions (4), window (4), expiry (8), keys (4)
@@ -228,7 +229,7 @@ final class SnapshotCodec {
     private static ObjectTable objects(ByteBuffer in) {
         ObjectTable objects = new ObjectTable(in.getLong(), in.get() != 0);
         for (int left = count(in, ObjectTable.OBJECT_BYTES, ObjectTable.OBJECTS_MAX); left > 0; left--) {
-            objects.changed(in.getLong(), in.getLong(), in.getLong());
+            objects.put(in.getLong(), in.getLong(), in.getLong(), in.getLong());
         }
         return objects;
     }

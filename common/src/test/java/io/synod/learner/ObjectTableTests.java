@@ -13,6 +13,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ObjectLayout;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -62,8 +63,8 @@ class ObjectTableTests {
         decide(valueOf("seats", false), valueOf("other", true));
         decide(valueOf("seats", true));
 
-        assertThat(state.historyOf("seats", LOG)).isEqualTo(new ObjectHistory(LOG, 5, 3, 4, Past.NONE));
-        assertThat(state.historyOf("other", LOG)).isEqualTo(new ObjectHistory(LOG, 5, 0, 0, Past.NONE));
+        assertThat(state.historyOf("seats", LOG)).isEqualTo(new ObjectHistory(LOG, 5, 3, 4, 0, Past.NONE));
+        assertThat(state.historyOf("other", LOG)).isEqualTo(new ObjectHistory(LOG, 5, 0, 0, 0, Past.NONE));
     }
 
     @Test
@@ -78,12 +79,12 @@ class ObjectTableTests {
     @Test
     void o5ThePastBeforeLevel4IsUnknownUntilAnOperatorConfirmsIt() {
         ObjectTable table = new ObjectTable(40, false);
-        assertThat(table.historyOf("seats", LOG, 41)).isEqualTo(new ObjectHistory(LOG, 41, 0, 40, Past.UNKNOWN));
+        assertThat(table.historyOf("seats", LOG, 41)).isEqualTo(new ObjectHistory(LOG, 41, 0, 40, 0, Past.UNKNOWN));
 
-        table.apply(42, List.of(runOf(ObjectLayout.confirmation())));
+        table.apply(42, Bytes.EMPTY, List.of(runOf(ObjectLayout.confirmation())));
 
         ObjectHistory confirmed = table.historyOf("seats", LOG, 42);
-        assertThat(confirmed).isEqualTo(new ObjectHistory(LOG, 42, 0, 40, Past.CONFIRMED));
+        assertThat(confirmed).isEqualTo(new ObjectHistory(LOG, 42, 0, 40, 0, Past.CONFIRMED));
         assertThat(ObjectHistory.read(confirmed.toBytes())).isEqualTo(confirmed);
     }
 
@@ -91,11 +92,37 @@ class ObjectTableTests {
     void o5AnObjectThatAFullTableCannotTakeNeverSeemsNew() {
         ObjectTable table = new ObjectTable(0, false);
         for (int key = 0; key < ObjectTable.OBJECTS_MAX; key++) {
-            table.changed(key, 1, 1);
+            table.put(key, 1, 1, 0);
         }
 
-        table.apply(9, List.of(runOf(valueOf("seats", false))));
+        table.apply(9, Bytes.EMPTY, List.of(runOf(valueOf("seats", false))));
 
-        assertThat(table.historyOf("seats", LOG, 10)).isEqualTo(new ObjectHistory(LOG, 10, 0, 9, Past.UNKNOWN));
+        assertThat(table.historyOf("seats", LOG, 10)).isEqualTo(new ObjectHistory(LOG, 10, 0, 9, 0, Past.UNKNOWN));
+    }
+
+    @Test
+    void o5AnObjectWhoseFirstKnownChangeIsACommandNeedsTheWholeLog() {
+        ObjectTable table = new ObjectTable(40, true);
+
+        table.apply(42, Bytes.EMPTY, List.of(runOf(valueOf("seats", false))));
+
+        assertThat(table.historyOf("seats", LOG, 42).createdAt()).isEqualTo(1);
+    }
+
+    /** Stores keep these bytes. */
+    @Test
+    void aSnapshotOfFormat6IsReadAndWrittenAsItWas() {
+        Bytes stored = Bytes.wrap(HexFormat.of().parseHex("""
+                00000006040400000000000000000000000000000000000000000001750038d7f2353d82000000000000000200000000
+                0000000200000000000000000000000000000001f9270b2e560abd4500000000000100000001000000000000000f4240
+                000400000000000100000000000000010000000300000000000000030000000000000004000000640000000000000002
+                000000000000000200000000000000000000000000000000""".replace("\n", "")));
+        begin(Levels.BOUND);
+        decide(valueOf("seats", false));
+
+        assertThat(HexFormat.of().formatHex(state.snapshot(LOG).state().toByteArray()))
+                .isEqualTo(HexFormat.of().formatHex(stored.toByteArray()));
+        assertThat(LogState.of(new LearnerSnapshot(2, LOG, stored)).historyOf("seats", LOG))
+                .isEqualTo(new ObjectHistory(LOG, 2, 2, 2, 0, Past.NONE));
     }
 }

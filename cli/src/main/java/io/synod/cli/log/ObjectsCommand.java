@@ -105,7 +105,7 @@ public final class ObjectsCommand implements Callable<Integer> {
                 Appender appender = Appender.start(role -> ClientNode.of(file, role), file.clientSettings(),
                         learners::streamCalls, callbacks, false)) {
             out.println(object == null
-                    ? "from instance " + ObjectAdmin.confirm(appender, learners) + " on, an object without a snapshot"
+                    ? "from instance " + ObjectAdmin.confirm(names(list(cluster.roster(file), calls)), appender, learners) + " on, an object without a snapshot"
                             + " counts as new, unless the log has changed it since protocol level 4"
                     : act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
             out.flush();
@@ -188,6 +188,10 @@ public final class ObjectsCommand implements Callable<Integer> {
             throw failures.getFirst();
         }
         return newest.values();
+    }
+
+    private static List<String> names(Collection<Listed> objects) {
+        return objects.stream().map(Listed::name).filter(listed -> !listed.isEmpty()).toList();
     }
 
     private static void add(JsonNode checkpoint, Map<String, Listed> newest) {

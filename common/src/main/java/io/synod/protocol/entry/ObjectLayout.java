@@ -196,8 +196,13 @@ public final class ObjectLayout {
 
     /** Returns whether a value that belongs to an object may change its state. Most notices do not. */
     public static boolean isChange(Bytes value) {
+        return (value.at(MARK.length()) & QUIET) == 0 || isDefinition(value);
+    }
+
+    /** Returns whether a value that belongs to an object defines that object's first version. */
+    public static boolean isDefinition(Bytes value) {
         int start = afterSender(value);
-        return (value.at(MARK.length()) & QUIET) == 0 || value.length() >= start + DEFINITION.length()
+        return value.length() >= start + DEFINITION.length()
                 && value.slice(start, DEFINITION.length()).equals(DEFINITION);
     }
 

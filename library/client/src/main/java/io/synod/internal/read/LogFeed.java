@@ -201,6 +201,10 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
+    boolean isConnected() {
+        return connection != null;
+    }
+
     /** Returns whether the learner had sent all that it had. */
     boolean isCurrent() {
         return isCurrent;

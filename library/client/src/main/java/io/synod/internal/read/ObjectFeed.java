@@ -120,6 +120,11 @@ public final class ObjectFeed implements AutoCloseable {
         feed.leaveIfStalled(isBehind);
     }
 
+    /** Returns whether the feed has a connection to a learner. */
+    public boolean isConnected() {
+        return feed.isConnected();
+    }
+
     /** Closes the connection to the learner. The next read opens another. */
     public void disconnect() {
         feed.disconnect();

@@ -41,6 +41,7 @@ final class Agreement {
         boolean isReported;
         long untilNanos;
         boolean isOpen = true;
+        boolean needsAllStates;
     }
 
     /**
@@ -141,6 +142,14 @@ final class Agreement {
     }
 
     /**
+     * Has the check that was just begun disputed if another copy leaves out the hash of its state. A copy of 0.3.0 does
+     * so unless it is asked for that hash, however small the state is.
+     */
+    void requireAllStates(long instance) {
+        Objects.requireNonNull(checks.get(instance)).needsAllStates = true;
+    }
+
+    /**
      * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the
      * reports of the others may stand behind the same backlog.
      */
@@ -209,7 +218,7 @@ final class Agreement {
 
     private boolean isDisputed(Check check) {
         Notice.Report own = Objects.requireNonNull(check.reports.get(self));
-        return check.reports.values().stream()
+        return check.needsAllStates && own.stateHash() != null || check.reports.values().stream()
                 .anyMatch(report -> !differ(own.hash(), report.hash()) && differ(own.stateHash(), report.stateHash()));
     }
 

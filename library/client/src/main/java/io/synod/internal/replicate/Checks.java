@@ -134,6 +134,9 @@ final class Checks {
                 new Notice.Report(instance, isComparable ? digest(ofState) : null, machine.throwCount(),
                         withState ? null : ofState);
         schedule.onVerdict(parts.agreement().begin(report), false);
+        if (!machine.isLarge()) {
+            parts.agreement().requireAllStates(instance);
+        }
         // The other copies wait only a moment for the report, so it leaves before the snapshot is written.
         parts.submit(report);
         if (storesSnapshot && isComparable && schedule.begin(log, instance)) {
@@ -156,7 +159,7 @@ final class Checks {
     }
 
     private boolean comparesState(long instance) {
-        if (withState || storesSnapshot || read(machine::isSmallNow)) {
+        if (withState || storesSnapshot || read(() -> machine.isSmallNow(taker != null))) {
             return true;
         }
         Long other = taker;

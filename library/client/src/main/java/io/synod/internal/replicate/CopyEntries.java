@@ -284,6 +284,7 @@ final class CopyEntries implements ObjectMachine.Observer {
         isChanging = true;
         try {
             parts.access().run(true, () -> {
+                parts.status().requireRunning();
                 runningStep = present;
                 change.run();
             });

@@ -3,6 +3,7 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.state.Spool;
 import io.synod.internal.state.StateReader;
+import io.synod.learner.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Deterministic;
@@ -131,8 +132,8 @@ final class CopyLoading {
             restore(newest);
             restored = newest.instance();
             parts.emit(new CopyEffect.FailThrough(newest.instance(), missed()));
-            if (found.through() > newest.instance()) {
-                parts.agreement().onNoticesMissed();
+            if (found.history() != null && found.through() > newest.instance()) {
+                passOverNotices(found.history());
             }
         } else if (hasRun) {
             parts.access().run(true, entries.machine()::reset);
@@ -144,6 +145,14 @@ final class CopyLoading {
         parts.status().clear(CopyStatus.Concern.START);
         // The earliest retained instance would not do for 1, since a learner may have dropped the first commands.
         return new LoadStep.Open(log, found.through() + 1, PRESENT_NANOS);
+    }
+
+    /** The notices after a snapshot would have told which copies run, and by when the object's last command had run. */
+    private void passOverNotices(ObjectHistory history) {
+        parts.agreement().onNoticesMissed();
+        if (history.changedMillis() != 0) {
+            entries.machine().time().witness(history.changedMillis());
+        }
     }
 
     /** @throws Failure if the copy must not go on in the log that its learner has named */

@@ -24,6 +24,11 @@ final class CopyLoop implements ObjectFeed.Consumer {
     /** A copy gives its thread up after this time if other copies wait for one. */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /**
+     * A turn at a learner lasts this long if a frame is slow to arrive, because a disconnection would lose the frame.
+     */
+    private static final long FRAME_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
     /** What follows a turn. */
     private enum Next {
         LOAD, APPLY, REST, END
@@ -40,6 +45,9 @@ final class CopyLoop implements ObjectFeed.Consumer {
     private volatile @Nullable ObjectFeed feed;
     private @Nullable LoadStep step;
     private long stamp;
+
+    /** Is true if the copy was given anything since it last waited for a turn at a learner. */
+    private boolean hasRead;
 
     /** This object's lock guards changes of these three fields. */
     private volatile @Nullable Thread thread;
@@ -141,10 +149,10 @@ final class CopyLoop implements ObjectFeed.Consumer {
     }
 
     private Next takeSteps(Next turn) throws InterruptedException {
-        long endNanos = System.nanoTime() + TURN_NANOS;
+        long begunNanos = System.nanoTime();
         while (!(step instanceof LoadStep.End)) {
             try {
-                Next next = takeStep(turn, System.nanoTime() - endNanos > 0);
+                Next next = takeStep(turn, System.nanoTime() - begunNanos);
                 if (next != null) {
                     return next;
                 }
@@ -157,7 +165,8 @@ final class CopyLoop implements ObjectFeed.Consumer {
     }
 
     /** Returns what follows this turn; null if the turn goes on. */
-    private @Nullable Next takeStep(Next turn, boolean isLate) throws InterruptedException {
+    private @Nullable Next takeStep(Next turn, long turnNanos) throws InterruptedException {
+        boolean isLate = turnNanos > TURN_NANOS;
         ObjectFeed open = feed;
         if (open != null) {
             open.reclaim();
@@ -169,7 +178,9 @@ final class CopyLoop implements ObjectFeed.Consumer {
         if (open != null && step instanceof LoadStep.Read && open.isLocal()) {
             return turn != Next.APPLY || isLate && host.threads().applying().isCrowded() ? Next.APPLY : readLocal(open);
         }
-        if (turn != Next.LOAD || isLate && host.threads().loading().isCrowded()) {
+        boolean awaitsFrame = open != null && open.isConnected() && !hasRead && turnNanos < FRAME_NANOS_MAX;
+        if (turn != Next.LOAD || isLate && !awaitsFrame && host.threads().loading().isCrowded()) {
+            hasRead = false;
             if (open != null) {
                 // A learner serves only so many readers, and a process may have a thousand copies.
                 open.disconnect();
@@ -253,6 +264,7 @@ final class CopyLoop implements ObjectFeed.Consumer {
     @Override
     public void value(long instance, int index, ByteBuffer value) {
         LogId log = Objects.requireNonNull(feed).log();
+        hasRead = true;
         runner.tell(copy -> copy.onValue(log, instance, index, stamp, value));
     }
 
@@ -264,6 +276,7 @@ final class CopyLoop implements ObjectFeed.Consumer {
     @Override
     public void complete(long next) {
         LogId log = Objects.requireNonNull(feed).log();
+        hasRead = true;
         runner.tell(copy -> copy.onComplete(log, next));
     }
 

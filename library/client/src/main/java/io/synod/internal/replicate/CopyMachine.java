@@ -311,13 +311,16 @@ public final class CopyMachine {
         int generation = object.generation();
         try {
             parts.access().run(true, object::tryActivation);
+        } catch (Failure damage) {
+            // The state is still locked, so nothing sees it before the copy has stopped.
+            parts.status().stop(damage);
+            watch.stopFor(damage);
+            return;
         } catch (RuntimeException e) {
             entries.refuseActivation(String.valueOf(e.getMessage()));
             return;
-        } catch (OutOfMemoryError e) {
-            entries.refuseActivation("the heap ran out during the trial of the migration; raise -Xmx");
-            // The trial may not have been taken back completely.
-            watch.stopFor(new Failure("the heap ran out during the trial of a migration; raise -Xmx", e));
+        } catch (Error e) {
+            entries.refuseActivation("the trial of the migration has failed with " + e);
             return;
         }
         if (parts.rollout().onTried(parts.nowNanos())) {

@@ -316,5 +316,7 @@ final class CopyRunner {
     /** Gives up a snapshot that is being stored. */
     void abandonSnapshot() {
         background.forEach(task -> task.cancel(true));
+        // A task that never began would leave the snapshot's file open.
+        tell(copy -> copy.onSnapshotFailed("it was closed"));
     }
 }

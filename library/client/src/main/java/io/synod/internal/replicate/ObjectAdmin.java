@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -113,13 +114,23 @@ public final class ObjectAdmin {
         }
     }
 
-    /** Confirms that every object from before protocol level 4 has a snapshot, and returns the instance. */
-    public static long confirm(Appender appender, Learners learners) throws InterruptedException {
+    /**
+     * Confirms that every object from before protocol level 4 has a snapshot, and returns the instance.
+     *
+     * @param listed the names of the objects that have snapshots
+     */
+    public static long confirm(List<String> listed, Appender appender, Learners learners) throws InterruptedException {
         String why = "the log is below protocol level 4; run 'synod upgrade' first";
         for (SnapshotCalls learner : learners.all()) {
             try {
                 // Any name does for this question.
                 if (learner.historyOf("-") != null) {
+                    for (String name : listed) {
+                        // A change tells learners that the object exists, even if its snapshots are lost one day.
+                        ObjectAdmin object = new ObjectAdmin(name, appender, learners);
+                        var unused = object.submit(new Notice.Tick());
+                        var unusedToo = object.submit(new Notice.Farewell());
+                    }
                     return await(Notices.submit(appender, ObjectLayout.confirmation().toByteArray(), LogId.UNKNOWN))
                             .instance();
                 }

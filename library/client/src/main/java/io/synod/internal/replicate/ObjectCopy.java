@@ -343,10 +343,9 @@ public final class ObjectCopy<T> {
         }
     }
 
-    /** Gives all that a version lacks, at any depth, its initial value. Copies differ in it, by when they started. */
-    void dropAdditions(BoundVersion version, Supplier<Spool> spools) {
-        if (!version.lacksNestedParts()) {
-            resetAdditions(version);
+    /** Replaces the objects within the state. All that a version lacks, at any depth, gets its initial value. */
+    void saveAndRestore(BoundVersion version, Supplier<Spool> spools) {
+        if (state == null) {
             return;
         }
         try (Spool spool = spools.get()) {

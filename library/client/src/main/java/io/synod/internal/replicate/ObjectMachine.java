@@ -358,9 +358,21 @@ public final class ObjectMachine<T> {
             return false;
         }
         BoundVersion next = bindToRun(schema);
-        copy.dropAdditions(before.version, spools);
+        if (replacesObjects(before.version, next)) {
+            copy.saveAndRestore(before.version, spools);
+        } else {
+            copy.resetAdditions(before.version);
+        }
         enter(before, next, stamp);
         return true;
+    }
+
+    /**
+     * Copies differ in the new parts of nested objects, by when they started. They also differ in whether they hold a
+     * shared default, which a migration would then change. Saving and restoring the state removes both differences.
+     */
+    private boolean replacesObjects(BoundVersion from, BoundVersion to) {
+        return from.lacksNestedParts() || copy.hasMigration() && from.schema().number() < to.schema().number();
     }
 
     private void enter(Active before, BoundVersion next, long stamp) {
@@ -382,12 +394,12 @@ public final class ObjectMachine<T> {
     /**
      * Runs the activation of this process's version, and takes it back.
      *
+     * @throws Failure if the state is damaged, because the trial cannot be taken back
      * @throws RuntimeException if the activation would stop the copies
      */
     void tryActivation() {
         BoundVersion from = version();
-        if (copy.storesFields() && !from.lacksNestedParts()
-                && !(copy.hasMigration() && from.schema().number() < copy.schema().number())) {
+        if (copy.storesFields() && !replacesObjects(from, copy.own())) {
             // The activation leaves the state as it is, so only the timers can fail.
             time.timers().forEachCommand(command -> rewritten(command, from, copy.own()));
             return;
@@ -396,15 +408,22 @@ public final class ObjectMachine<T> {
         try (Spool before = spools.get()) {
             var unused = write(before, true);
             try {
-                // This drops the additions, and keeps the migration from changing a shared default.
                 trial.restore(StateReader.of(before, 0, before.size()));
                 trial.enter(Objects.requireNonNull(trial.active), copy.own(), time.millis());
                 try (Spool after = spools.get()) {
                     trial.save(after, null).check.run();
                 }
             } finally {
-                trial.restore(StateReader.of(before, 0, before.size()));
+                trial.takeBack(before);
             }
+        }
+    }
+
+    private void takeBack(Spool before) {
+        try {
+            restore(StateReader.of(before, 0, before.size()));
+        } catch (RuntimeException | Error e) {
+            throw new Failure("the trial of its migration cannot be taken back: " + e + ". Restart the application", e);
         }
     }
 
@@ -456,14 +475,16 @@ public final class ObjectMachine<T> {
 
     /**
      * Returns whether the present state is small. One command can make it large, so a small state is measured again.
+     *
+     * @param mayHaveShrunk whether a large state is measured again too
      */
-    boolean isSmallNow() {
+    boolean isSmallNow(boolean mayHaveShrunk) {
         try {
-            if (!isLarge() && copy.storesFields()) {
+            if ((mayHaveShrunk || !isLarge()) && copy.storesFields()) {
                 var unused = write(Spool.ofAtMost(SMALL_BYTES_MAX), true);
             }
         } catch (Spool.FullException e) {
-            bytes = SMALL_BYTES_MAX + 1;
+            bytes = isLarge() ? bytes() : SMALL_BYTES_MAX + 1;
         } catch (RuntimeException ignored) {
             // A snapshot or the check after a command reports a state that cannot be stored.
         }

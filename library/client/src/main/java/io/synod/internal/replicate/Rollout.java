@@ -103,7 +103,8 @@ final class Rollout {
         } else if (state == State.CAUGHT_UP) {
             enter(State.TRYING, nowNanos + LOST_NANOS);
             return Step.ACTIVATE;
-        } else if (state != State.IDLE && isDue) {
+        } else if (state != State.IDLE && state != State.TRYING && isDue) {
+            // A trial takes as long as the state is large, and always has an outcome.
             giveUp(nowNanos);
         }
         return Step.NONE;

@@ -27,7 +27,7 @@ final class SnapshotSchedule {
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Another copy has this long for its snapshot, and this much longer for each byte. */
-    private static final long OTHER_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long OTHER_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long OTHER_NANOS_A_BYTE = 50;
 

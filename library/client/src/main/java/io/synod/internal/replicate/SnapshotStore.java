@@ -231,7 +231,7 @@ public final class SnapshotStore {
         String silent = first.silent == null ? answers.silent : first.silent;
         Found fromCreation = new Found(null, skipped, areDiskless, history);
         boolean isCreationKnown = history != null && (history.past() == ObjectHistory.Past.NONE
-                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && retained > 1);
+                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && first.diskless == 0 && retained > 1);
         if (isCreationKnown && retained <= fromCreation.through() + 1) {
             return fromCreation;
         }
@@ -245,18 +245,18 @@ public final class SnapshotStore {
         if (known != null && (history == null || isCreationKnown && history.createdAt() == 0)) {
             throw new IOException("it is not known yet whether '" + name + "' is new in the cluster's log");
         }
-        throw gone(first.diskless == 0, history == null ? null : history.past());
+        throw gone(first.diskless == 0, history);
     }
 
-    /** @param past null below protocol level 4 */
-    private Failure gone(boolean kept, ObjectHistory.@Nullable Past past) throws IOException, InterruptedException {
+    /** @param history null below protocol level 4 */
+    private Failure gone(boolean kept, @Nullable ObjectHistory history) throws IOException, InterruptedException {
         String advice = "";
         // Only a person can tell an object that is new from one whose snapshots were lost before level 4.
-        if (past == ObjectHistory.Past.UNKNOWN) {
+        if (kept && history != null && history.past() == ObjectHistory.Past.UNKNOWN && history.createdAt() != 1) {
             advice = ". The log began below protocol level 4. If the object is new, check that 'synod objects' lists"
                     + " all objects that you have used, and run 'synod objects confirm --yes' once for this log";
         } else if (kept) {
-            advice = (past == null ? ". If the object is new, declare that once"
+            advice = (history == null ? ". If the object is new, declare that once"
                     : ". To let the object begin anew, say so")
                     + " with this call: " + learners.get().getFirst().howToStore(name, NEW_OBJECT);
         }

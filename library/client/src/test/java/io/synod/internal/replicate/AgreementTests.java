@@ -109,4 +109,16 @@ class AgreementTests {
         assertThat(slow.judge(Agreement.REPORTS_NANOS)).isEqualTo(NOTHING);
         assertThat(slow.hasOthers()).isTrue();
     }
+
+    @Test
+    void aCheckOfASmallStateIsRepeatedIfACopyOfVersion030HasLeftItsStateOut() {
+        Agreement newer = new Agreement(1);
+        newer.heardOf(2);
+        var _ = newer.begin(new Notice.Report(7, 1L, 0, 5L));
+        newer.requireAllStates(7);
+
+        newer.onReport(2, new Notice.Report(7, 1L, 0, null));
+
+        assertThat(newer.judge(0)).isEqualTo(new Agreement.Verdict(List.of(), 0, 7));
+    }
 }

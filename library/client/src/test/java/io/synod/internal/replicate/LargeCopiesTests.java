@@ -163,7 +163,7 @@ class LargeCopiesTests {
         passSecondsWhileCalled(5, all);
         assertThat(snapshotsTaken()).containsOnly(0);
 
-        passSecondsWhileCalled(15, all);
+        passSecondsWhileCalled(25, all);
 
         assertThat(snapshotsTaken()).containsExactlyInAnyOrder(0, 0, 1);
         assertThat(Objects.requireNonNull(copies.snapshot).instance()).isGreaterThan(before);
