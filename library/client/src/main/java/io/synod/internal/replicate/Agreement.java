@@ -127,6 +127,11 @@ final class Agreement {
         return doubted != 0 && checks.tailMap(doubted).values().stream().noneMatch(check -> check.isOpen);
     }
 
+    /** Returns whether a check is open, or this copy may differ. */
+    boolean isBusy() {
+        return doubted != 0 || checks.values().stream().anyMatch(check -> check.isOpen);
+    }
+
     /** Returns the highest instance at which this copy may differ; 0 for none. Any thread may call it. */
     long doubted() {
         return doubted;

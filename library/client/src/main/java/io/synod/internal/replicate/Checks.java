@@ -229,6 +229,12 @@ final class Checks {
         schedule.abandon();
     }
 
+    /** Returns whether no check or snapshot is under way or about to be, and no calls need to be counted. */
+    boolean isIdle(long nowNanos) {
+        return !isAsked && !parts.agreement().isBusy() && !schedule.isPending(nowNanos)
+                && !(machine.isLarge() && turns.isCalled());
+    }
+
     /** Asks for a check if one is due. */
     void askIfDue(long nowNanos) {
         if (isAsked && nowNanos - askedNanos < LOST_NANOS) {

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes every decision of one copy of a replicated object: loading, snapshots, agreement with the other copies, and
  * the rollout of a version. A shell follows the {@link LoadStep}s from {@link #start} on, calls {@link #tick} at least
- * every {@link #TICK_NANOS}, and carries out the {@linkplain #takeEffects effects} after each call. Calls must not
+ * every {@link #nanosUntilTick}, and carries out the {@linkplain #takeEffects effects} after each call. Calls must not
  * overlap, except as {@link StateAccess} allows, and except where a method says that any thread may call it.
  */
 @Deterministic
 public final class CopyMachine {
 
-    /** The longest time between two calls of {@link #tick}. */
+    /** The time between two calls of {@link #tick}, unless the copy is at rest. */
     public static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** A copy whose state is larger leaves no snapshot when it is closed, because that would take too long. */
@@ -161,7 +161,11 @@ public final class CopyMachine {
             onComplete(log, instance);
         }
         parts.schedule().read(value.remaining());
+        long step = entries.step();
         entries.apply(log, instance, index, stamp, value);
+        if (entries.step() != step && watch.endRest()) {
+            parts.emit(new CopyEffect.Wake());
+        }
     }
 
     /** Says that the log has grown by so many bytes that are not given to this copy. */
@@ -195,6 +199,11 @@ public final class CopyMachine {
                 continuity.onCurrent();
             }
         }
+    }
+
+    /** Returns how long after the last tick the next may come. A thousand copies cannot all tick often. */
+    public long nanosUntilTick() {
+        return watch.isResting() ? CopyWatch.REST_NANOS : TICK_NANOS;
     }
 
     /** Returns whether calls may be sent, as of the last {@link #tick}. Otherwise they must wait, in their order. */

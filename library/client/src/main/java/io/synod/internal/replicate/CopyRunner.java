@@ -23,6 +23,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ final class CopyRunner {
     private final CopyLoop loop;
     private final Listeners listeners;
     private final SerialTask ticker;
-    private final Runnable wake = this::wake;
+    private final LongConsumer tickIfDue = this::tickIfDue;
     private final ReentrantLock machineLock = new ReentrantLock();
     private final ReentrantReadWriteLock stateLock = new ReentrantReadWriteLock();
     private final CopyCalls calls;
@@ -52,6 +53,9 @@ final class CopyRunner {
 
     /** The lock of the state that the holder of the machine's lock has yet to give back. */
     private @Nullable Lock heldState;
+
+    /** The clock has no tick come before this time. */
+    private volatile long restsUntilNanos = System.nanoTime();
 
     /** Holds the tasks for snapshots that have not ended. */
     private final Set<Future<?>> background = ConcurrentHashMap.newKeySet();
@@ -81,8 +85,8 @@ final class CopyRunner {
     }
 
     void start() {
-        host.threads().addTick(wake);
-        var unused = loop.ended().thenRun(() -> host.threads().removeTick(wake));
+        host.threads().addTick(tickIfDue);
+        var unused = loop.ended().thenRun(() -> host.threads().removeTick(tickIfDue));
         wake();
         loop.start();
     }
@@ -285,12 +289,19 @@ final class CopyRunner {
         ticker.request();
     }
 
+    private void tickIfDue(long nowNanos) {
+        if (nowNanos - restsUntilNanos >= 0) {
+            wake();
+        }
+    }
+
     private void tick() {
         boolean isReady = ask(copy -> {
             if (copy.status().isClosed()) {
                 return false;
             }
             copy.tick();
+            restsUntilNanos = System.nanoTime() + copy.nanosUntilTick() - CopyMachine.TICK_NANOS;
             if (!copy.isReady()) {
                 // The gate must be closed before an effect has the copy load another state.
                 calls.gate().close();

@@ -8,6 +8,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public final class CopyThreads implements AutoCloseable {
     private final Lane listening = lane(4, 10);
     private final List<Lane> lanes = List.of(ticking, applying, loading, storing, listening);
 
-    private final Set<Runnable> ticks = ConcurrentHashMap.newKeySet();
+    private final Set<LongConsumer> ticks = ConcurrentHashMap.newKeySet();
     private final Runnable eachTick;
     private @Nullable Thread clock;
 
@@ -81,8 +82,8 @@ public final class CopyThreads implements AutoCloseable {
         return listening;
     }
 
-    /** Runs code at each tick until it is removed. The code must not wait. */
-    synchronized void addTick(Runnable tick) {
+    /** Gives code the time at each tick, until it is removed. The code must not wait. */
+    synchronized void addTick(LongConsumer tick) {
         ticks.add(tick);
         if (clock == null) {
             clock = newThread(this::tickWhileNeeded);
@@ -91,7 +92,7 @@ public final class CopyThreads implements AutoCloseable {
         }
     }
 
-    void removeTick(Runnable tick) {
+    void removeTick(LongConsumer tick) {
         ticks.remove(tick);
     }
 
@@ -99,7 +100,8 @@ public final class CopyThreads implements AutoCloseable {
         do {
             LockSupport.parkNanos(this, CopyMachine.TICK_NANOS);
             lanes.forEach(Lane::fillPlaces);
-            ticks.forEach(Runnable::run);
+            long nowNanos = System.nanoTime();
+            ticks.forEach(tick -> tick.accept(nowNanos));
             eachTick.run();
         } while (isNeeded());
     }

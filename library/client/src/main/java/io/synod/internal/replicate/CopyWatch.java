@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 final class CopyWatch {
 
+    static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long TICK_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -30,6 +32,7 @@ final class CopyWatch {
     private final long deadlineNanos;
 
     private boolean isReady;
+    private boolean isResting;
     private @Nullable Failure unfit;
     private @Nullable Notice proposal;
     private boolean asksPresent;
@@ -96,7 +99,20 @@ final class CopyWatch {
         isTicking &= !(notice instanceof Notice.Tick);
     }
 
+    /** Returns whether nothing is due within {@link #REST_NANOS}, as of the last tick. */
+    boolean isResting() {
+        return isResting;
+    }
+
+    /** Says that the state has changed, and returns whether the copy was at rest. */
+    boolean endRest() {
+        boolean wasResting = isResting;
+        isResting = false;
+        return wasResting;
+    }
+
     void tick(long now) {
+        boolean hasChanged = entries.step() != step;
         if (!asksPresent || awaitsEndOfOtherLog() && now - askedNanos >= AGAIN_NANOS) {
             asksPresent = true;
             askedNanos = now;
@@ -117,6 +133,8 @@ final class CopyWatch {
         if (!isReady) {
             failWaitingCalls(now);
         }
+        isResting = isReady && !hasChanged && phase == CopyEntries.Phase.IDLE && !machine.isAhead() && checks.isIdle(now)
+                && entries.estimateMillis(now + 2 * REST_NANOS) < machine.time().timers().nextMillis();
         if (now - entries.errorNanos() > WARNING_NANOS) {
             parts.status().clear(CopyStatus.Concern.ERROR);
         }

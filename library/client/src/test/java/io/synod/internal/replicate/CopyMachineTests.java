@@ -203,4 +203,17 @@ class CopyMachineTests {
         assertThat(one.machine.onFailed(gone)).isEqualTo(new LoadStep.End());
         assertThat(one.machine.status().whyStopped()).endsWith("the log is gone");
     }
+
+    @Test
+    void aCopyRestsOnlyWhileNothingIsAboutToBeDue() {
+        copies.passSeconds(10);
+        assertThat(one.machine.nanosUntilTick()).isGreaterThan(CopyMachine.TICK_NANOS);
+        one.effects.clear();
+
+        one.command(Counter::addLater);
+        copies.passSeconds(2);
+
+        assertThat(one.effects).contains(new CopyEffect.Wake());
+        assertThat(one.machine.nanosUntilTick()).as("a second before the timer").isEqualTo(CopyMachine.TICK_NANOS);
+    }
 }

@@ -48,6 +48,7 @@ final class SimulatedCopy<T> {
     private final CompletableFuture<Boolean> present = new CompletableFuture<>();
     private long numbers;
     private boolean isWoken;
+    private long dueNanos = Long.MIN_VALUE;
 
     /**
      * Starts a copy.
@@ -175,7 +176,9 @@ final class SimulatedCopy<T> {
     }
 
     private void tickUntilStopped() {
-        tick();
+        if (process.nowNanos() >= dueNanos) {
+            tick();
+        }
         if (machine.status().whyStopped() == null) {
             process.after(CopyMachine.TICK_NANOS, this::tickUntilStopped);
         }
@@ -184,6 +187,7 @@ final class SimulatedCopy<T> {
     private void tick() {
         isWoken = false;
         machine.tick();
+        dueNanos = process.nowNanos() + machine.nanosUntilTick() - CopyMachine.TICK_NANOS;
         if (!machine.isReady()) {
             calls.gate().close();
         }
