@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class ExchangePeer {
 
     static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** The interval doubles up to this length while the peer's list stays the same, so that an idle cluster is cheap. */
+    static final long INTERVAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
     /** Nothing waits longer than this for a peer, because a dead learner must not stop a copy or a change. */
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -37,6 +39,7 @@ final class ExchangePeer {
 
     private boolean isAsked;
     private long askedNanos;
+    private long intervalNanos = INTERVAL_NANOS;
     private long askedSurvey;
     private long endedSurvey;
     /** Why the last question brought no list; null if it brought one. */
@@ -60,7 +63,8 @@ final class ExchangePeer {
 
     /** Returns whether the peer is to be asked now, and if so, records the question. */
     boolean ask(long survey, long nowNanos) {
-        long pauseNanos = problem != null && !isGivenUp(nowNanos) ? RETRY_NANOS : INTERVAL_NANOS;
+        long afterProblem = isGivenUp(nowNanos) ? INTERVAL_NANOS : RETRY_NANOS;
+        long pauseNanos = problem == null ? intervalNanos : afterProblem;
         if (isAsked || askedSurvey == survey && nowNanos - askedNanos < pauseNanos) {
             return false;
         }
@@ -75,6 +79,8 @@ final class ExchangePeer {
 
     void onList(LogId own, LogId theirs, List<Offer> listed) {
         if (own.isKnown() && own.equals(theirs)) {
+            boolean isSame = problem == null && log.equals(theirs) && offers.equals(listed);
+            intervalNanos = isSame ? Math.min(INTERVAL_NANOS_MAX, 2 * intervalNanos) : INTERVAL_NANOS;
             end(null, false);
             log = theirs;
             offers = listed;

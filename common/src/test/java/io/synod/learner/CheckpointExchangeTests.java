@@ -79,6 +79,22 @@ class CheckpointExchangeTests {
     }
 
     @Test
+    void aPeerWhoseListStaysTheSameIsAskedLessOften() {
+        settle();
+        for (int intervals : new int[] {1, 2, 4, 4}) {
+            assertThat(after(intervals * INTERVAL_NANOS - 1)).isEmpty();
+            asksBoth(1);
+            lists("a");
+            lists("b");
+        }
+        asksBoth(ExchangePeer.INTERVAL_NANOS_MAX);
+        lists("a", new Offer(30, "books"));
+        lists("b");
+
+        assertThat(after(INTERVAL_NANOS)).containsExactly(new Ask("a"));
+    }
+
+    @Test
     void nothingIsTakenFromAnotherLog() {
         settle();
         asksBoth(INTERVAL_NANOS);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
-    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Closing a reader ends its wait, so the length of a wait only decides how often an idle thread wakes. */
+    private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final LogFeed feed;
     private final Codec<T> codec;
