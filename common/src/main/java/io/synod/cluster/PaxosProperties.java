@@ -296,7 +296,8 @@ public final class PaxosProperties {
     public static final Property<Long> QUEUED_BYTES_MAX = declare(
             "paxos.proposer.queued-bytes-max", ADVANCED, new Size(1, 1 << 30), "32MB",
             "How many bytes may wait to be proposed before the proposer refuses further entries. It must be at least"
-                    + " `paxos.limits.value-bytes-max`.");
+                    + " `paxos.limits.value-bytes-max`. An embedded member's default"
+                    + " [follows the heap](embedding.md#memory).");
     public static final Property<Boolean> CAN_TRIM = declare(
             "paxos.learner.can-trim", ADVANCED, new Flag(), "true",
             "Whether the learner may ask acceptors to trim. If several learners may, one asks on behalf of all.");
@@ -325,7 +326,8 @@ public final class PaxosProperties {
     public static final Property<Long> MEMORY_BYTES = declare(
             "paxos.learner.memory-bytes", ADVANCED, new Size(1, 1L << 40), "64MB",
             "How many bytes of the newest instances the learner keeps in memory. With `storage=memory`, the learner"
-                    + " keeps no older instances.");
+                    + " keeps no older instances. An embedded member's default"
+                    + " [follows the heap](embedding.md#memory).");
     public static final Property<Duration> SUBSCRIBER_SILENCE_MAX = declare(
             "paxos.learner.subscriber-silence-max", ADVANCED, new Time(false), "2m",
             "How long a WebSocket's reader may be silent before the learner closes the WebSocket. It must be at least"

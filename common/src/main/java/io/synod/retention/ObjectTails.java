@@ -20,7 +20,7 @@ import java.util.Map;
 public final class ObjectTails {
 
     /** The gathered values are held in memory, so the gathering ends with the instance that reaches this size. */
-    static final long BYTES_MAX = 32L << 20;
+    public static final long BYTES_MAX = 32L << 20;
 
     /**
      * The contents of an object's next checkpoint.
@@ -73,7 +73,12 @@ public final class ObjectTails {
 
     /** Returns whether the tails must be stored before more of the log is read. */
     public boolean isFull() {
-        return bytes >= BYTES_MAX;
+        return isFull(BYTES_MAX);
+    }
+
+    /** Does the same for a process that has room only for fewer bytes than {@link #BYTES_MAX}. */
+    public boolean isFull(long bytesMax) {
+        return bytes >= bytesMax;
     }
 
     /**

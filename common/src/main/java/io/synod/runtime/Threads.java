@@ -1,5 +1,8 @@
 package io.synod.runtime;
 
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Waits for threads that were told to end, so that no thread is left running after an application has closed a node.
  */
@@ -24,6 +27,16 @@ public final class Threads {
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Waits for threads to end, and stops waiting after about a second, however many of them are stuck. */
+    public static void awaitEndOfAll(Collection<Thread> threads) {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(END_MILLIS_MAX);
+        for (Thread thread : threads) {
+            if (System.nanoTime() - endNanos < 0) {
+                awaitEnd(thread);
             }
         }
     }

@@ -1,9 +1,11 @@
 package io.synod.submission;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the total number of bytes that several threads hold. As long as some budget is left, taking bytes from it
@@ -13,9 +15,12 @@ public final class ByteBudget {
 
     private final long bytesMax;
     private final AtomicLong taken = new AtomicLong();
-    private final AtomicInteger waiting = new AtomicInteger();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition given = lock.newCondition();
+
+    /**
+     * Threads wait for this future; null if none waits. A lock would let a virtual thread that has no carrier hold up
+     * the event loop, which gives the bytes back.
+     */
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> given = new AtomicReference<>();
     private volatile boolean closed;
 
     public ByteBudget(long bytesMax) {
@@ -44,27 +49,32 @@ public final class ByteBudget {
      */
     public void take(long bytes) throws InterruptedException {
         // The bytes are never counted on trial, because a give() during the trial would see no room and wake nobody.
-        for (long before = taken.get(); before < bytesMax || closed; before = taken.get()) {
-            if (taken.compareAndSet(before, before + bytes)) {
+        while (true) {
+            long before = taken.get();
+            if (before >= bytesMax && !closed) {
+                awaitGiven();
+            } else if (taken.compareAndSet(before, before + bytes)) {
                 return;
             }
         }
-        lock.lockInterruptibly();
-        try {
-            waiting.incrementAndGet();
-            while (isUsedUp() && !closed) {
-                given.await();
+    }
+
+    private void awaitGiven() throws InterruptedException {
+        CompletableFuture<Boolean> own = new CompletableFuture<>();
+        CompletableFuture<Boolean> shared = Objects.requireNonNullElse(given.compareAndExchange(null, own), own);
+        // The future is published before this check, so a thread that gives bytes back after the check finds it.
+        if (isUsedUp() && !closed) {
+            try {
+                var unused = shared.get();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("nothing fails this future", e);
             }
-            taken.addAndGet(bytes);
-        } finally {
-            waiting.decrementAndGet();
-            lock.unlock();
         }
     }
 
-    /** Gives bytes back to the budget. The call may wait briefly for a lock, but for nothing else. */
+    /** Gives bytes back to the budget. The call never waits. */
     public void give(long bytes) {
-        if (taken.addAndGet(-bytes) < bytesMax && waiting.get() > 0) {
+        if (taken.addAndGet(-bytes) < bytesMax && given.get() != null) {
             wakeAll();
         }
     }
@@ -86,11 +96,9 @@ public final class ByteBudget {
     }
 
     private void wakeAll() {
-        lock.lock();
-        try {
-            given.signalAll();
-        } finally {
-            lock.unlock();
+        CompletableFuture<Boolean> awaited = given.getAndSet(null);
+        if (awaited != null) {
+            awaited.complete(true);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.synod.submission;
 
+import io.synod.runtime.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +60,7 @@ public final class CallBatcher<V> {
     private final Supplier<CompletableFuture<V>> question;
     private final Runnable flush;
     private final Timeouts timeouts;
-    private final Executor newThread;
+    private final Executor otherThread;
     /** Whether a thread waits for the outcome of its {@link #call} before it calls again. */
     private final boolean callersWait;
     private List<Command> commands = new ArrayList<>();
@@ -79,32 +80,28 @@ public final class CallBatcher<V> {
     }
 
     CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
-        this(question, flush, turnMillisMax, true);
-    }
-
-    private CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax,
-            boolean callersWait) {
-        this(question, flush, new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax)), callersWait,
-                Thread::startVirtualThread);
+        this(question, flush, new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax)), true, Workers.BRIEF);
     }
 
     CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, Timeouts timeouts, boolean callersWait,
-            Executor newThread) {
+            Executor otherThread) {
         this.callersWait = callersWait;
         this.flush = flush;
         this.question = question;
         this.timeouts = timeouts;
-        this.newThread = newThread;
+        this.otherThread = otherThread;
     }
 
     /**
      * Creates a batcher that batches only commands, and no queries. One thread may call on behalf of many callers, so
-     * this batcher gathers calls even if they all come from that thread.
+     * this batcher gathers calls even if they all come from that thread. It uses virtual threads, so it is for
+     * services only.
      *
      * @param turnMillisMax the longest time, in milliseconds, for which an unfinished turn delays the next turn
      */
     public static CallBatcher<Void> ofCommands(Runnable flush, long turnMillisMax) {
-        return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush, turnMillisMax, false);
+        return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush,
+                new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax)), false, Thread::startVirtualThread);
     }
 
     /**
@@ -139,7 +136,7 @@ public final class CallBatcher<V> {
     public void callSoon(Command command) {
         Turn gathering = add(command, false);
         if (gathering != null) {
-            newThread.execute(() -> begin(gathering));
+            otherThread.execute(() -> begin(gathering));
         }
     }
 
@@ -242,9 +239,9 @@ public final class CallBatcher<V> {
         // A turn that ends while it is being sent must not begin the next turn on the same stack. Calls that keep
         // failing at once would overflow that stack.
         if (!(hasLoneCaller && turn.isSent) && isAnyWaiting()) {
-            // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on a new
-            // thread, which is scheduled after those callers.
-            newThread.execute(() -> turn.complete(null));
+            // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on
+            // another thread, which is scheduled after those callers.
+            otherThread.execute(() -> turn.complete(null));
         } else {
             turn.complete(null);
         }

@@ -19,6 +19,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -113,7 +114,8 @@ public final class Submissions implements OutputSink {
         @Override
         public void refuse(ValueOutcome.Refused why) {
             if (why.reason() != RefusalReason.NOT_RUNNING) {
-                CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS).execute(() -> queue.accept(this));
+                CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(() -> queue.accept(this));
             }
         }
     }
@@ -122,6 +124,7 @@ public final class Submissions implements OutputSink {
     private final SubmissionMachine machine;
     private final EventLoop loop;
     private final Supplier<LogId> presentLog;
+    private final Executor asking;
     private final RequestTurns turns = new RequestTurns(this::submit);
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
@@ -129,19 +132,28 @@ public final class Submissions implements OutputSink {
     private volatile Clearance clearance;
     private volatile LongConsumer latencyNanos = nanos -> {};
 
+    /** Creates the object for a service, which asks each question to a learner on a virtual thread. */
+    public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
+            Supplier<? extends List<? extends StreamCalls>> learners) {
+        this(client, loop, deadlineNanos, presentLog, learners,
+                question -> Thread.ofVirtual().name("synod-question").start(question));
+    }
+
     /**
      * Creates the object for a client whose loop has not started yet. The node must pass its outputs to the object.
      *
      * @param deadlineNanos for how long the conditions of a refused append are brought up to date
      * @param presentLog gives the log that the client's node is in, on any thread
      * @param learners gives the learners that are asked about streams. It runs on the loop's thread, and must not block
+     * @param asking runs the calls to those learners, which wait for their answers
      */
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
-            Supplier<? extends List<? extends StreamCalls>> learners) {
+            Supplier<? extends List<? extends StreamCalls>> learners, Executor asking) {
         this.machine = new SubmissionMachine(ClientLane.of(client, 0), deadlineNanos, presentLog, learners,
                 new SplittableRandom());
         this.loop = loop;
         this.presentLog = presentLog;
+        this.asking = asking;
         this.clearance = machine.clearance();
         loop.whenEnded(this::end);
     }
@@ -373,7 +385,7 @@ public final class Submissions implements OutputSink {
     }
 
     private void ask(SubmissionEffect.Ask question) {
-        Thread.ofVirtual().name("synod-question").start(() -> {
+        asking.execute(() -> {
             LearnerAnswer answer = new LearnerAnswer.Silent("the thread that asked has failed");
             try {
                 answer = StreamCalls.ask(question);

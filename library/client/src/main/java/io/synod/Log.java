@@ -47,7 +47,8 @@ public final class Log<T> {
     /**
      * Appends a value exactly once. The library resends the value as often as necessary, and switches to another
      * proposer if it has to. The values of one thread appear in the log in the order in which the thread appended them.
-     * The call blocks while 16 MB of earlier values are still waiting for their outcome.
+     * The call blocks while 16 MB of earlier values are still waiting for their outcome, or a smaller share
+     * of a heap below 768 MB.
      *
      * @return a future of the value's position. The library has to ask a learner for the position's
      *     {@linkplain Position#index index}. If no learner answers in time, the index is reported as 0, and only the

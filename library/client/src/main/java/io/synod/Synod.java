@@ -4,21 +4,26 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
+import io.synod.internal.append.CallbackWatch;
 import io.synod.internal.append.Callbacks;
 import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
 import io.synod.internal.replicate.Copies;
 import io.synod.internal.replicate.ObjectCopy;
-import io.synod.internal.replicate.ReplicatedObject;
 import io.synod.runtime.Threads;
+import io.synod.runtime.Workers;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +43,11 @@ public final class Synod implements AutoCloseable {
     private final Attachment attachment;
     private final Learners learners;
     private final Callbacks callbacks = new Callbacks();
-    private final List<Replicated<?>> open = new ArrayList<>();
+    private final CallbackWatch callbackWatch = new CallbackWatch(callbacks);
+    private final @Nullable Member member;
+
+    /** The copies, each with the action that ends what was built on the copy. */
+    private final Map<Replicated<?>, Runnable> open = new LinkedHashMap<>();
     private @Nullable OwnNode values;
     private @Nullable OwnNode commands;
     private boolean closed;
@@ -47,7 +56,8 @@ public final class Synod implements AutoCloseable {
      * Creates a connection. This constructor is private, so that the public API mentions no internal type.
      * {@code synod-embedded} calls it through a method handle.
      */
-    private Synod(Attachment attachment) {
+    private Synod(Attachment attachment, @Nullable Member member) {
+        this.member = member;
         this.attachment = attachment;
         this.learners = attachment.learners();
     }
@@ -86,7 +96,7 @@ public final class Synod implements AutoCloseable {
 
     private static Synod connect(Supplier<ClusterFile> cluster) {
         try {
-            return new Synod(Attachment.to(cluster.get()));
+            return new Synod(Attachment.to(cluster.get()), null);
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         }
@@ -130,6 +140,7 @@ public final class Synod implements AutoCloseable {
             Appender appender = Appender.start(attachment.nodes(),
                     attachment.settings().get().withLocates(forApplication), learners::streamCalls, callbacks,
                     forApplication);
+            callbackWatch.start();
             learners.follow(appender.node().node()::memberships);
             LocalLog log = LocalLog.of(appender.client(), appender.node(), learners);
             return new OwnNode(appender, log, new Copies(appender, log, learners, attachment.scratch()));
@@ -174,12 +185,22 @@ public final class Synod implements AutoCloseable {
      *     field has a type that cannot be stored
      */
     public <T> Replicated<T> replicate(String name, Class<T> type, T object) {
+        return replicate(name, type, object, commands().appender()::callBack, () -> {});
+    }
+
+    /**
+     * Replicates an object. This method is private, so that it is no part of the API. {@code Locks} calls it through a
+     * method handle.
+     *
+     * @param completing completes the futures of the copy's commands
+     * @param onClose runs when this connection is closed while the copy is open
+     */
+    private <T> Replicated<T> replicate(String name, Class<T> type, T object, Executor completing, Runnable onClose) {
         OwnNode node = commands();
         ObjectCopy<T> copy = Annotations.copyOf(type, object);
-        Replicated<T> replicated = new Replicated<>(copy,
-                node.copies().start(name, copy), node.appender()::callBack);
+        Replicated<T> replicated = new Replicated<>(copy, node.copies().start(name, copy), completing);
         try {
-            remember(replicated);
+            remember(replicated, onClose);
         } catch (RefusedException e) {
             // This connection was closed while the copy was being made, so nothing else would close the copy.
             node.copies().close(List.of(replicated.object()));
@@ -188,11 +209,19 @@ public final class Synod implements AutoCloseable {
         return replicated;
     }
 
-    private synchronized void remember(Replicated<?> replicated) {
+    private synchronized void remember(Replicated<?> replicated, Runnable onClose) {
         requireOpen();
         // Forget closed copies, or their state would stay in memory for as long as this connection lives.
-        open.removeIf(Replicated::isClosed);
-        open.add(replicated);
+        open.keySet().removeIf(Replicated::isClosed);
+        open.put(replicated, onClose);
+    }
+
+    /**
+     * Returns the replica that runs inside this application, if {@code EmbeddedSynod} has started this connection. The
+     * result is empty for a client of a cluster in other processes, and for a client of a {@code TestCluster}.
+     */
+    public Optional<Member> member() {
+        return Optional.ofNullable(member);
     }
 
     /** Returns how many values and commands this process has submitted, grouped by outcome. */
@@ -207,7 +236,7 @@ public final class Synod implements AutoCloseable {
      */
     public synchronized List<String> stoppedCopies() {
         List<String> lines = new ArrayList<>();
-        for (Replicated<?> replicated : open) {
+        for (Replicated<?> replicated : open.keySet()) {
             String why = replicated.whyFailed();
             if (why != null) {
                 lines.add(why);
@@ -218,10 +247,12 @@ public final class Synod implements AutoCloseable {
 
     /**
      * Returns warnings about this process's copies of replicated objects, with one line for each problem. These
-     * problems do not keep a copy from answering calls. For example, learners may refuse a copy's snapshots.
+     * problems do not keep a copy from answering calls. For example, learners may refuse a copy's snapshots. The list
+     * also reports a callback that has blocked for two seconds, since no other future completes meanwhile.
      */
     public synchronized List<String> copyWarnings() {
-        return open.stream().flatMap(replicated -> replicated.warnings().stream()).toList();
+        return Stream.concat(open.keySet().stream().flatMap(replicated -> replicated.warnings().stream()),
+                Stream.ofNullable(callbackWatch.warning())).toList();
     }
 
     private long sum(ToLongFunction<Appender> count) {
@@ -232,6 +263,8 @@ public final class Synod implements AutoCloseable {
     /**
      * Closes this connection and its replicated objects, and stops the embedded replica if there is one. If a value is
      * still waiting for its outcome, this method completes the value's future, normally or with an exception.
+     * Locks that are still held are no longer renewed, and run out. Readers, consumers, copies, locks and leases may be
+     * closed before or after this connection.
      */
     @Override
     public void close() {
@@ -246,9 +279,10 @@ public final class Synod implements AutoCloseable {
             }
             closed = true;
             closing = new ArrayList<>();
+            open.values().forEach(onClose -> closing.add(onClose::run));
             if (commands != null) {
                 Copies copies = commands.copies();
-                var objects = open.stream().map(Replicated::object).toList();
+                var objects = open.keySet().stream().map(Replicated::object).toList();
                 closing.add(() -> copies.close(objects));
             }
             if (values != null) {
@@ -266,7 +300,9 @@ public final class Synod implements AutoCloseable {
             throw new IllegalStateException(e);
         } finally {
             callbacks.close();
+            callbackWatch.close();
             attachment.end().run();
+            Workers.BRIEF.endThreads();
         }
     }
 }

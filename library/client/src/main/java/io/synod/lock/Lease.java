@@ -139,7 +139,7 @@ public final class Lease implements AutoCloseable {
         }
         // Sending blocks while too many commands are pending, so another thread sends the renewal.
         CompletableFuture<Void> answered = CompletableFuture.completedFuture(millis)
-                .thenComposeAsync(this::sendRenewal, Thread::startVirtualThread);
+                .thenComposeAsync(this::sendRenewal, Thread.ofPlatform().daemon().name("synod-renewal")::start);
         try {
             answered.get(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException ignored) {

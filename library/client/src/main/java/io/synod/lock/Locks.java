@@ -1,5 +1,6 @@
 package io.synod.lock;
 
+import io.synod.RefusedException;
 import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.SynodException;
@@ -10,6 +11,10 @@ import io.synod.lock.internal.LockTable.Holder;
 import io.synod.lock.internal.LocksInMemory;
 import io.synod.lock.internal.Silences;
 import io.synod.lock.internal.Tenure;
+import io.synod.runtime.PeriodicTask;
+import io.synod.runtime.Workers;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
@@ -18,8 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,7 +51,7 @@ public final class Locks implements AutoCloseable {
     /** The default length of a lease, which is how long a process keeps a lock after its last renewal. */
     public static final Duration LEASE = Duration.ofSeconds(10);
 
-    private static final long RENEWAL_MILLIS = 100;
+    private static final Duration BETWEEN_RENEWALS = Duration.ofMillis(100);
 
     private final Replicated<LockTable> replicated;
     private final long process = new SecureRandom().nextLong();
@@ -55,8 +59,10 @@ public final class Locks implements AutoCloseable {
     private final Map<Long, CompletableFuture<Holder>> waiting = new ConcurrentHashMap<>();
     private final Silences silences = new Silences();
     private final Set<Lease> held = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("synod-leases").daemon().factory());
+    private final PeriodicTask renewals = new PeriodicTask("synod-leases");
+
+    /** Releases the locks that were granted to callers who no longer wait. Sending a release may block. */
+    private final Workers releasing = new Workers("synod-release", 1);
 
     /**
      * Opens a set of locks for use in this process.
@@ -64,10 +70,26 @@ public final class Locks implements AutoCloseable {
      * @param name the name of the set of locks in the log. All processes that share the locks must use the same name
      */
     public Locks(Synod synod, String name) {
-        replicated =
-                synod.replicate(name, LockTable.class, new LocksInMemory(this::granted, new LocksInMemory.Clocks() {}));
-        var unused =
-                renewals.scheduleWithFixedDelay(this::renewAll, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
+        replicated = replicate(synod, name, new LocksInMemory(this::granted, new LocksInMemory.Clocks() {}), this::end);
+        renewals.start(this::renewAll, BETWEEN_RENEWALS, BETWEEN_RENEWALS);
+    }
+
+    /**
+     * Replicates the table so that its futures complete on the copy's own thread, where code must not wait. On the
+     * thread of the application's callbacks, one blocked callback would keep back the answers to all renewals.
+     */
+    @SuppressWarnings("unchecked") // the method returns a copy of the type that it is given
+    private static Replicated<LockTable> replicate(Synod synod, String name, LockTable table, Runnable onClose) {
+        try {
+            return (Replicated<LockTable>) MethodHandles.privateLookupIn(Synod.class, MethodHandles.lookup())
+                    .findVirtual(Synod.class, "replicate", MethodType.methodType(Replicated.class, String.class,
+                            Class.class, Object.class, Executor.class, Runnable.class))
+                    .invoke(synod, name, LockTable.class, table, (Executor) Runnable::run, onClose);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("Locks cannot call Synod; keep its private methods when you shrink it", e);
+        }
     }
 
     LockTable table() {
@@ -207,7 +229,7 @@ public final class Locks implements AutoCloseable {
         try {
             var unused = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
                 if (fence != 0) {
-                    var unusedToo = replicated.async(table -> table.release(key, fence));
+                    releasing.execute(() -> release(key, fence));
                 }
             });
         } catch (SynodException ignored) {
@@ -228,13 +250,19 @@ public final class Locks implements AutoCloseable {
             return Objects.requireNonNull(waiting.get(number)).get(nanos, TimeUnit.NANOSECONDS).fence();
         } catch (TimeoutException ignored) {
             return 0;
-        } catch (ExecutionException e) {
-            throw new SynodException(String.valueOf(e.getCause()), e);
+        } catch (ExecutionException ignored) {
+            throw new RefusedException(RefusedException.Reason.CLOSED, "these Locks or their Synod were closed");
         }
     }
 
     private void renewAll() {
-        held.forEach(Lease::renewIfDue);
+        for (Lease lease : held) {
+            try {
+                lease.renewIfDue();
+            } catch (SynodException ignored) {
+                // The copy has stopped, and has reported that. The lease will run out by itself.
+            }
+        }
     }
 
     /** Sends a renewal without waiting for the answer. The future says whether the lock was still held. */
@@ -249,17 +277,31 @@ public final class Locks implements AutoCloseable {
 
     void release(Lease lease) {
         held.remove(lease);
+        release(lease.key(), lease.fencingNumber());
+    }
+
+    private void release(String key, long fence) {
         try {
-            var unused = replicated.asyncWithNext(table -> table.release(lease.key(), lease.fencingNumber()));
+            var unused = replicated.asyncWithNext(table -> table.release(key, fence));
         } catch (SynodException ignored) {
             // The copy has stopped, and has reported that. The lease will run out by itself.
         }
     }
 
-    /** Releases all locks that were acquired through this {@code Locks} object, and closes the object. */
+    /** Stops the renewals, and fails the calls that wait for a lock. */
+    private void end() {
+        renewals.close();
+        waiting.values().forEach(turn -> turn.completeExceptionally(new IllegalStateException("closed")));
+        releasing.endThreads();
+    }
+
+    /**
+     * Releases all locks that were acquired through this {@code Locks} object, and closes the object. Calls that wait
+     * for a lock fail with a {@link SynodException}. After the {@link Synod} was closed, this method does nothing.
+     */
     @Override
     public void close() {
-        renewals.shutdownNow();
+        end();
         held.forEach(Lease::close);
         replicated.close();
     }

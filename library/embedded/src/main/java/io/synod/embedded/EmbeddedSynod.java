@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a replica inside the application. A replica is a full member of a cluster: it votes on the log and stores it.
  * The application uses the replica through a {@link Synod}, just as it would use a cluster of separate services.
  * Closing that {@code Synod} stops the replica and ends its threads. The replica's directory can then be opened again.
+ * {@link Synod#member} shows the state of the replica.
  *
  * <pre>{@code
  * try (Synod synod = EmbeddedSynod.open(Path.of("data"))) { ... }
@@ -147,7 +148,8 @@ public final class EmbeddedSynod {
         /**
          * Starts the node. The call does not wait for other members. Instead, calls on the returned {@code Synod} wait,
          * up to their deadline, until enough members are running. If the disk is too full to open the stores,
-         * {@code start} logs the problem, and waits until there is room or the thread is interrupted.
+         * {@code start} logs the problem, and waits until there is room or the thread is interrupted. A member waits
+         * in the same way while its own host name is not known, unless {@code paxos.transport.bind-address} is set.
          *
          * @throws SynodException if the node cannot start. The message names the cause in one line, and nothing is left
          *     open

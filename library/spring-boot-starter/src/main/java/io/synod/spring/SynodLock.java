@@ -167,7 +167,7 @@ public final class SynodLock implements DistributedLock {
             here.unlock();
         }
         // Release on another thread, because the call may block while this process is cut off from the cluster.
-        Thread.startVirtualThread(() -> {
+        Thread.ofPlatform().daemon().name("synod-release").start(() -> {
             try {
                 lapsed.close();
             } catch (SynodException ignored) {

@@ -11,6 +11,7 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.RefusedException;
 import io.synod.Synod;
+import io.synod.embedded.EmbeddedSynod;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -20,17 +21,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.support.locks.LockRegistry;
 
@@ -91,6 +100,53 @@ class SynodAutoConfigurationTests {
                     });
         }
         assertThat(positions.getFirst().isBefore(positions.getLast())).isTrue();
+    }
+
+    @Test
+    @Timeout(60)
+    void healthAndMetersShowAnEmbeddedMember() {
+        runner.withPropertyValues("synod.embedded.in-memory=true").run(context -> {
+            SimpleMeterRegistry registry = new SimpleMeterRegistry();
+            context.getBean(SynodMetrics.class).bindTo(registry);
+            Map<String, Object> leading = Map.of("id", 0, "state", "VOTING", "leader", 0, "members", Map.of(0, ""),
+                    "instancesBehind", 0L, "problems", List.of());
+            awaitHealth(context, health -> health.getStatus().equals(Status.UP)
+                    && leading.equals(health.getDetails().get("member")));
+            assertThat(memberGauges(registry)).containsExactly(1.0, 0.0, 1.0, 0.0, 0.0);
+            context.getBean(Synod.class).close();
+            assertThat(memberGauges(registry)).containsExactly(0.0, -1.0, 1.0, 0.0, 1.0);
+        });
+    }
+
+    private static List<Double> memberGauges(SimpleMeterRegistry registry) {
+        return Stream.of("votes", "leader", "members", "behind", "problems")
+                .map(name -> registry.get("synod.member." + name).gauge().value()).toList();
+    }
+
+    @Test
+    @Timeout(120)
+    void aMemberThatHasLostItsDataIsOutOfService() {
+        // The system gives no port of this range to a socket that asks for any.
+        int port = ThreadLocalRandom.current().nextInt(22_000, 22_990);
+        String members = "127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d".formatted(port, port + 1, port + 2);
+        try (Synod first = EmbeddedSynod.member(0, members).inMemory().start();
+                Synod _ = EmbeddedSynod.member(1, members).inMemory().start()) {
+            try (Synod _ = EmbeddedSynod.member(2, members).inMemory().start()) {
+                first.log(Codec.TEXT).append("formed").join();
+            }
+            runner.withPropertyValues("synod.embedded.in-memory=true", "synod.embedded.id=2",
+                    "synod.embedded.members=" + members).run(context -> {
+                        awaitHealth(context, health -> health.getStatus().equals(Status.OUT_OF_SERVICE));
+                        context.getBean(Synod.class).member().orElseThrow().rejoin();
+                        awaitHealth(context, health -> health.getStatus().equals(Status.UP));
+                    });
+        }
+    }
+
+    private static void awaitHealth(ApplicationContext context, Predicate<Health> awaited) throws InterruptedException {
+        while (!awaited.test(Objects.requireNonNull(context.getBean(HealthIndicator.class).health()))) {
+            Thread.sleep(20);
+        }
     }
 
     @ParameterizedTest

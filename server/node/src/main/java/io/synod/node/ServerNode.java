@@ -245,7 +245,7 @@ public final class ServerNode implements AutoCloseable {
     }
 
     private static NodeSettings settings(NodeDescription description, NodeIdentity identity) {
-        NodeSettings.Bounds usual = NodeSettings.Bounds.DEFAULT;
+        NodeSettings.Bounds usual = description.buffers().fit(NodeSettings.Bounds.DEFAULT);
         int clientsMax = CLIENTS_PER_REGISTERED * description.properties().get(ACCEPTOR_CLIENTS_MAX);
         KeySource keys = description.keys();
         return NodeSettings.of(description.role(), identity.nodeId().id(), identity.incarnation(),

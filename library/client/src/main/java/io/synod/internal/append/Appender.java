@@ -3,6 +3,7 @@ package io.synod.internal.append;
 import io.synod.client.Client;
 import io.synod.client.ClientOutput;
 import io.synod.client.ClientSettings;
+import io.synod.cluster.BufferSizes;
 import io.synod.cluster.ClientNode;
 import io.synod.internal.Failure;
 import io.synod.protocol.Bytes;
@@ -10,6 +11,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Role;
+import io.synod.runtime.Workers;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
 import io.synod.submission.StreamCalls;
@@ -27,19 +29,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a client node for the library or the command line, and passes values and appends to the node's
  * {@link Submissions}. This class adds what an application needs: a limit on memory, statistics, and the thread of the
- * callbacks. A thread that submits while 16 MB are under way waits until there is room. The values of one thread keep
- * their order in the log. Thread-safe.
+ * callbacks. A thread that submits while 16 MB are under way, or less in a small heap, waits until there is room. The
+ * values of one thread keep their order in the log. Thread-safe.
  */
 public final class Appender implements AutoCloseable {
 
-    private static final long UNDER_WAY_BYTES = 16L << 20;
+    private static final long UNDER_WAY_BYTES = BufferSizes.ofThisHeap().of(16L << 20);
     private static final long PUT_OFF_BYTES_MAX = 1L << 20;
+    private static final int QUESTIONS_AT_A_TIME_MAX = 128;
 
     private final Client client;
     private final long deadlineNanos;
     private final ClientNode node;
     private final Submissions submissions;
     private final Callbacks callbacks;
+    private final Workers questions = new Workers("synod-question", QUESTIONS_AT_A_TIME_MAX);
     /** Runs the code that is told the outcomes. */
     private final Executor outcomes;
     /** Holds the values that a callback has submitted. Only the thread of the callbacks uses it. */
@@ -59,7 +63,7 @@ public final class Appender implements AutoCloseable {
         this.client = new Client(settings, ClientNode.newRandom());
         this.node = nodes.apply(client);
         this.submissions = new Submissions(client, node.loop(), settings.deadlineNanos(),
-                this::presentLog, learners);
+                this::presentLog, learners, questions);
         this.callbacks = callbacks;
         this.deadlineNanos = settings.deadlineNanos();
         this.outcomes = forApplication ? this::callBack : Runnable::run;
@@ -334,5 +338,6 @@ public final class Appender implements AutoCloseable {
         node.loop().beforeWaiting();
         node.close();
         budget.close();
+        questions.endThreads();
     }
 }

@@ -6,9 +6,11 @@ import java.util.ArrayDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the application's callbacks, one at a time. They run on the loop that has the outcomes, or on a thread of their
@@ -25,6 +27,10 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
     private final ReentrantLock running = new ReentrantLock();
     /** Only the thread that holds the lock uses this queue. */
     private final ArrayDeque<Runnable> putOff = new ArrayDeque<>();
+    /** Counts the tasks that have begun. Only the thread that holds the lock writes this field and the next. */
+    private final AtomicLong begun = new AtomicLong();
+    private volatile @Nullable Thread runner;
+
     private volatile boolean closed;
     private volatile boolean ended;
 
@@ -35,6 +41,17 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
     /** Returns whether the calling thread runs the tasks now. */
     boolean isThisThread() {
         return running.isHeldByCurrentThread();
+    }
+
+    /** Returns the thread that runs the tasks now; null if none does. */
+    @Nullable
+    Thread runner() {
+        return runner;
+    }
+
+    /** Returns how many tasks have begun. */
+    long begun() {
+        return begun.get();
     }
 
     /** Runs a task right after the one that calls this method. */
@@ -98,9 +115,11 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
 
     /** Returns whether no task is left. */
     private boolean runAndUnlock(int tasksMax) {
+        runner = Thread.currentThread();
         try {
             return waiting.addAndGet(-runUpTo(tasksMax)) == 0;
         } finally {
+            runner = null;
             running.unlock();
         }
     }
@@ -109,6 +128,7 @@ public final class Callbacks implements Executor, SideTask, AutoCloseable {
         int done = 0;
         for (Runnable task = tasks.poll(); task != null; task = done < tasksMax ? tasks.poll() : null) {
             done++;
+            begun.lazySet(begun.getPlain() + 1);
             runOne(task);
             for (Runnable after = putOff.poll(); after != null; after = putOff.poll()) {
                 runOne(after);

@@ -1,9 +1,11 @@
 package io.synod.internal.attach;
 
 import io.synod.client.ClientSettings;
+import io.synod.cluster.BufferSizes;
 import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.ServiceCalls;
 import io.synod.internal.read.Learners;
 import io.synod.role.Role;
 import java.nio.file.Path;
@@ -34,11 +36,13 @@ public record Attachment(Supplier<ClientSettings> settings, Function<Role, Clien
      * @throws ConfigurationException if the file of the token or of the certificates cannot be used
      */
     public static Attachment to(ClusterFile cluster) {
+        ServiceCalls calls = cluster.calls(null);
         return new Attachment(() -> {
             Duration deadline = cluster.time("paxos.client.deadline");
             ClientSettings settings = cluster.clientSettings();
+            settings = settings.withLearner(BufferSizes.ofThisHeap().fit(settings.learner()));
             return deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos());
-        }, role -> ClientNode.of(cluster, role), Learners.of(cluster, cluster.calls(null)), temporaryDirectory(),
-                () -> {});
+        }, role -> ClientNode.of(cluster, role), Learners.of(cluster, calls), temporaryDirectory(),
+                calls::closeClient);
     }
 }

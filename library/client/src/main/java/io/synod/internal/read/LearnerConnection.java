@@ -13,6 +13,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -102,8 +103,11 @@ final class LearnerConnection implements WebSocket.Listener, LearnerCalls.Subscr
         } catch (ExecutionException | CompletionException e) {
             throw new LearnerCalls.NotOpenedException(refusal(learner, e.getCause()));
         } catch (TimeoutException e) {
+            // The JDK completes the handshake in the common pool, whatever executor the client has.
+            String doubt = ForkJoinPool.commonPool().hasQueuedSubmissions()
+                    ? ", or this JVM's common ForkJoinPool has no free thread to complete the connection" : "";
             throw new LearnerCalls.NotOpenedException(
-                    new Disconnection(Disconnection.BROKEN, learner + " does not answer"));
+                    new Disconnection(Disconnection.BROKEN, learner + " does not answer" + doubt));
         }
     }
 

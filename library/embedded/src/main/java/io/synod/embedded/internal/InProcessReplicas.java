@@ -9,6 +9,7 @@ import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.InProcessHost;
+import io.synod.udp.IpLiterals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,8 +63,8 @@ public final class InProcessReplicas implements AutoCloseable {
         String members = IntStream.range(0, count).mapToObj(id -> "127.0.0.1:" + NodeType.REPLICA.udpPort(id))
                 .collect(Collectors.joining(","));
         for (int id = 0; id < count; id++) {
-            places.add(new Place(new ReplicaSettings(id, members, directory.resolve("member-" + id), all).describe(),
-                    outside));
+            places.add(new Place(new ReplicaSettings(id, members, directory.resolve("member-" + id), all)
+                    .describe(IpLiterals::parse), outside));
         }
     }
 
@@ -88,7 +89,7 @@ public final class InProcessReplicas implements AutoCloseable {
     private Synod connect(InProcessHost host, int member) {
         NodeDescription description = place(member).description;
         return Replicas.libraryOn(description, Replicas.clientSettings(description), Placement.inProcess(host),
-                () -> serving(host, member), () -> {});
+                () -> serving(host, member), null, () -> {});
     }
 
     /**

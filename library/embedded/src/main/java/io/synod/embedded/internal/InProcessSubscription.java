@@ -101,6 +101,11 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
     }
 
     @Override
+    public Thread.Builder sendingThread() {
+        return Thread.ofPlatform().daemon();
+    }
+
+    @Override
     public void sendBinary(ByteBuffer frame) throws IOException {
         try {
             // A reader that has stopped reading must not keep this thread after the replica is closed.

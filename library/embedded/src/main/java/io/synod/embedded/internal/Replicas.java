@@ -1,5 +1,6 @@
 package io.synod.embedded.internal;
 
+import io.synod.Member;
 import io.synod.Synod;
 import io.synod.client.ClientSettings;
 import io.synod.client.RefusalReason;
@@ -15,6 +16,8 @@ import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
 import io.synod.protocol.membership.Membership;
 import io.synod.runtime.StoreUnusableException;
+import io.synod.udp.IpLiterals;
+import io.synod.udp.NameResolver;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -45,7 +48,9 @@ public final class Replicas {
     }
 
     private static Synod startReplica(ReplicaSettings settings, @Nullable SSLContext tls) {
-        NodeDescription description = settings.describe();
+        // The system's resolver changes the JVM's cache times for names, and a single node has no name.
+        NodeDescription description =
+                settings.describe(settings.members() == null ? IpLiterals::parse : NameResolver.system());
         ClientSettings client = clientSettings(description);
         Network network = settings.members() == null ? Network.none() : Network.ofSockets(tls);
         EmbeddedReplica replica = EmbeddedReplica.start(description, network);
@@ -58,7 +63,7 @@ public final class Replicas {
                     throw new Failure.Refused(RefusalReason.NOT_RUNNING, "this Synod was closed");
                 }
                 return replica;
-            }, replica::leave);
+            }, new EmbeddedMember(replica), replica::leave);
         } catch (RuntimeException | Error e) {
             replica.close();
             throw e;
@@ -76,13 +81,14 @@ public final class Replicas {
      *
      * @param placement where the library's client nodes are
      * @param replica gives the replica; null while there is none
+     * @param member null if the library does not own the replica
      * @param end runs when the library is closed
      */
     static Synod libraryOn(NodeDescription description, ClientSettings client, Placement placement,
-            Supplier<@Nullable EmbeddedReplica> replica, Runnable end) {
+            Supplier<@Nullable EmbeddedReplica> replica, @Nullable Member member, Runnable end) {
         return synodOn(new Attachment(() -> client, role -> placement.newClient(description, role),
                 new Learners(List.of(new InProcessLearner("the learner of this process", replica))),
-                scratchOf(description), end));
+                scratchOf(description), end), member);
     }
 
     /** The usual temporary directory may be small, in memory or read-only. A learner empties its own at each start. */
@@ -105,11 +111,11 @@ public final class Replicas {
         }
     }
 
-    private static Synod synodOn(Attachment attachment) {
+    private static Synod synodOn(Attachment attachment, @Nullable Member member) {
         try {
             return (Synod) MethodHandles.privateLookupIn(Synod.class, MethodHandles.lookup())
-                    .findConstructor(Synod.class, MethodType.methodType(void.class, Attachment.class))
-                    .invokeExact(attachment);
+                    .findConstructor(Synod.class, MethodType.methodType(void.class, Attachment.class, Member.class))
+                    .invokeExact(attachment, member);
         } catch (Throwable e) {
             throw new IllegalStateException("synod-embedded and synod-client must have the same version", e);
         }

@@ -8,7 +8,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +42,11 @@ public final class LogWatch implements AutoCloseable {
     private final DeliveredLog log;
     private final ThreadFactory threads;
     private final AtomicLong serials = new AtomicLong();
-    /** Guards the three collections of followers, and the writes to {@link #scanned}. */
-    private final ReentrantLock lock = new ReentrantLock();
+    /**
+     * Guards the three collections of followers, and the writes to {@link #scanned}. It is a monitor, because in the
+     * queue of a lock a virtual thread without a carrier would hold up all threads behind it.
+     */
+    private final Object lock = new Object();
     /** The idle followers that a certain instance wakes, ordered by that instance. */
     private final TreeSet<Follower> waiting =
             new TreeSet<>(Comparator.comparingLong(Follower::alarm).thenComparingLong(follower -> follower.serial));
@@ -150,8 +152,7 @@ public final class LogWatch implements AutoCloseable {
 
         /** Returns the follower's {@link #alarm}. */
         private long enqueue(long instance) {
-            lock.lock();
-            try {
+            synchronized (lock) {
                 rouseIfUnused();
                 wanted = instance;
                 waiting.add(this);
@@ -161,18 +162,13 @@ public final class LogWatch implements AutoCloseable {
                     untold.add(this);
                 }
                 return alarm();
-            } finally {
-                lock.unlock();
             }
         }
 
         private void dequeue() {
-            lock.lock();
-            try {
+            synchronized (lock) {
                 waiting.remove(this);
                 untold.remove(this);
-            } finally {
-                lock.unlock();
             }
         }
 
@@ -200,11 +196,8 @@ public final class LogWatch implements AutoCloseable {
         /** Removes the follower from the watch. */
         @Override
         public void close() {
-            lock.lock();
-            try {
+            synchronized (lock) {
                 filtered.remove(this, interest);
-            } finally {
-                lock.unlock();
             }
         }
     }
@@ -218,15 +211,12 @@ public final class LogWatch implements AutoCloseable {
         startThread();
         Follower follower = new Follower(interest);
         if (interest.isFiltered()) {
-            lock.lock();
-            try {
+            synchronized (lock) {
                 rouseIfUnused();
                 if (filtered.isEmpty()) {
                     scanned = LogPosition.atStartOf(log.last() + 1);
                 }
                 filtered.add(follower, interest);
-            } finally {
-                lock.unlock();
             }
         }
         return follower;
@@ -297,19 +287,15 @@ public final class LogWatch implements AutoCloseable {
     }
 
     private boolean isUnused() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return waiting.isEmpty() && filtered.isEmpty();
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Wakes the followers that the log concerns up to an instance, and returns the time until the next round. */
     private long wakeConcerned(long last) {
         woken = 0;
-        lock.lock();
-        try {
+        synchronized (lock) {
             while (!closed && !filtered.isEmpty() && scanned.instance() <= last) {
                 scanned = scan(scanned, last);
             }
@@ -318,8 +304,6 @@ public final class LogWatch implements AutoCloseable {
                 next.wake(Math.min(next.alarm(), scanned.instance()));
             }
             return tellProgress();
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -362,11 +346,8 @@ public final class LogWatch implements AutoCloseable {
     }
 
     private void wakeEverybody() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             waiting.forEach(follower -> LockSupport.unpark(follower.waiter));
-        } finally {
-            lock.unlock();
         }
     }
 }

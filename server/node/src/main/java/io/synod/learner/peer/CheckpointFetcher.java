@@ -188,7 +188,7 @@ public final class CheckpointFetcher {
 
     /** Makes a call on a thread of its own. The call returns the event that reports its outcome. */
     private void call(Supplier<Runnable> call) {
-        Thread caller = Thread.ofVirtual().name("paxos-checkpoints-call").unstarted(() -> {
+        Thread caller = Thread.ofPlatform().daemon().name("paxos-checkpoints-call").unstarted(() -> {
             events.add(call.get());
             calling.remove(Thread.currentThread());
         });

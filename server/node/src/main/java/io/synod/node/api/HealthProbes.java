@@ -7,11 +7,9 @@ import io.synod.node.http.Call;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
-import io.synod.node.report.NodeReport;
+import io.synod.node.report.NodeProblems;
 import io.synod.node.schema.JsonDoc;
 import io.synod.node.schema.RecordJson;
-import io.synod.node.status.NodeViews;
-import io.synod.runtime.EventLoop;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -46,9 +44,9 @@ public final class HealthProbes {
 
     private void answer(String group, Request request) throws IOException {
         boolean isUp = switch (group) {
-            case "liveness" -> isAlive();
-            case "readiness" -> isReady();
-            case "member" -> isReady() && node.views().absences().isEmpty();
+            case "liveness" -> NodeProblems.ofLiveness(node).isEmpty();
+            case "readiness" -> NodeProblems.ofReadiness(node).isEmpty();
+            case "member" -> NodeProblems.ofMember(node).isEmpty();
             default -> throw ProblemException.notFound(ProblemType.NOT_FOUND,
                     "the groups of health are liveness, readiness and member");
         };
@@ -57,22 +55,5 @@ public final class HealthProbes {
         byte[] json = RecordJson.bytes(health);
         request.begin(isUp ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE, Call.JSON, json.length)
                 .write(json);
-    }
-
-    /** Returns false only for faults that a restart may fix. */
-    private boolean isAlive() {
-        EventLoop loop = node.loop();
-        NodeViews.Views views = node.views().current();
-        return (views == null || views.storageFailure() == null) && switch (loop.state()) {
-            case NEW, STOPPED -> true;
-            case RUNNING -> loop.sinceLastRoundNanos() < NodeReport.STUCK_NANOS;
-            case FAILED -> false;
-        };
-    }
-
-    /** Readiness does not ask for a quorum, since all members of a cluster would become unready together. */
-    private boolean isReady() {
-        return isAlive() && node.loop().state() == EventLoop.State.RUNNING && node.views().current() != null
-                && node.learner().storeProbe().failure() == null && node.views().removals().isEmpty();
     }
 }

@@ -78,7 +78,7 @@ public final class ClientPart implements RolePart {
                 : LearnerSettings.ofClient(description.layout(), description.quorums()))
                 .withTiming(timing.heartbeatInterval().toNanos(), timing.learnerLease().toNanos());
         return ClientSettings.of(description.layout(), description.quorums())
-                .withLearner(learner)
+                .withLearner(description.buffers().fit(learner))
                 .withLeaderTimeoutNanos(timing.leaderTimeout().toNanos())
                 .withProposer(Ranges.within(CLIENT_PROPOSER.name(), properties.get(CLIENT_PROPOSER), 0,
                         description.layout().proposers() - 1))

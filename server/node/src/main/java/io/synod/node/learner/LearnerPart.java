@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import static io.synod.cluster.PaxosProperties.ACCEPTOR_STORAGE;
 import static io.synod.cluster.PaxosProperties.CAN_TRIM;
 import static io.synod.cluster.PaxosProperties.CATCH_UP;
 import static io.synod.cluster.PaxosProperties.CHECKPOINTS_KEPT;
@@ -14,6 +15,7 @@ import static io.synod.cluster.PaxosProperties.RETENTION_INSTANCES;
 import static io.synod.cluster.PaxosProperties.TRIM_EVERY;
 import static io.synod.cluster.PaxosProperties.TRIM_EVERY_BYTES;
 
+import io.synod.cluster.BufferSizes;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PropertyValues;
 import io.synod.cluster.ServiceCalls;
@@ -183,17 +185,21 @@ public final class LearnerPart implements RolePart {
         // An interval above half of the acceptors' capacity is refused only with an explicit can-trim=true; cap it
         // here.
         long every = Math.min(properties.get(TRIM_EVERY), description.storedInstancesMax() / 2);
-        long everyBytes = Math.min(properties.get(TRIM_EVERY_BYTES), description.storedBytesMax() / 2);
+        // An acceptor in memory keeps on the heap whatever is not trimmed.
+        BufferSizes untrimmed =
+                properties.get(ACCEPTOR_STORAGE) == StorageKind.MEMORY ? description.buffers() : BufferSizes.USUAL;
+        long everyBytes = Math.min(untrimmed.of(properties, TRIM_EVERY_BYTES), description.storedBytesMax() / 2);
         long slack = Math.min(LearnerSettings.Trim.NEVER.slackInstances(), every / 2);
         // If every learner may ask for a trim, one asks first, and the acceptors' beacons show the trim to the others.
         long beacons = properties.find(CAN_TRIM) == null ? OTHERS_FIRST_BEACONS * description.id() : 0;
-        return LearnerSettings.of(description.id(), description.layout(), description.quorums())
+        LearnerSettings usual = LearnerSettings.of(description.id(), description.layout(), description.quorums())
                 .withTiming(heartbeatNanos, description.timing().learnerLease().toNanos())
                 .withCatchUp(properties.get(CATCH_UP))
                 .withStoring(LearnerSettings.Storing.MEMORY
                         .withDurable(properties.get(LEARNER_STORAGE) == StorageKind.DURABLE))
                 .withTrim(new LearnerSettings.Trim(properties.get(CAN_TRIM), every, everyBytes, slack,
                         properties.get(EXCLUDE_AFTER).toNanos(), beacons * heartbeatNanos));
+        return description.buffers().fit(usual);
     }
 
     /** A learner in memory keeps no checkpoints. */
@@ -210,8 +216,12 @@ public final class LearnerPart implements RolePart {
 
     private DeliveredLog openLog(NodeDescription description, EventLoop loop) {
         Learner role = learner.role();
-        DeliveredLog opened = new DeliveredLog(description.properties().get(MEMORY_INSTANCES),
-                description.properties().get(MEMORY_BYTES), store(), checkpoints);
+        PropertyValues properties = description.properties();
+        // Without a disk, the instances in memory are the log itself, and no cache that may shrink.
+        BufferSizes sizes =
+                properties.get(LEARNER_STORAGE) == StorageKind.MEMORY ? BufferSizes.USUAL : description.buffers();
+        DeliveredLog opened = new DeliveredLog(properties.get(MEMORY_INSTANCES), sizes.of(properties, MEMORY_BYTES),
+                store(), checkpoints);
         Continuation former = description.continuation();
         // Until acceptors name the new log, the stored instances belong to the former log.
         opened.nameLog(former != null && !role.logId().isKnown() && store().stored() > 0 ? former.log() : role.logId());

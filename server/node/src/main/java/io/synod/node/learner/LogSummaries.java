@@ -60,7 +60,7 @@ public final class LogSummaries {
         if (counting != null && counting.isAlive() || System.nanoTime() - dueNanos < 0) {
             return null;
         }
-        counting = Thread.ofVirtual().name("paxos-log-summary").start(this::count);
+        counting = Thread.ofPlatform().daemon().name("paxos-log-summary").start(this::count);
         return counting;
     }
 

@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.cluster.BufferSizes;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.log.DeliveredLog;
@@ -98,7 +99,8 @@ final class ObjectKeeper implements AutoCloseable {
 
     private void append(List<ObjectBase> bases, long last) throws IOException {
         ObjectTails tails = new ObjectTails(bases);
-        while (tails.last() < last && !tails.isFull()) {
+        long bytesMax = BufferSizes.ofThisHeap().of(ObjectTails.BYTES_MAX);
+        while (tails.last() < last && !tails.isFull(bytesMax)) {
             if (closed) {
                 return;
             }

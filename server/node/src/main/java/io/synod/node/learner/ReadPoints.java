@@ -8,6 +8,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.LoopUnavailableException;
+import io.synod.runtime.Workers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -25,10 +26,7 @@ public final class ReadPoints {
 
     private static final long STATE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /**
-     * The loop wakes so many requests itself, which needs no free carrier of virtual threads. More would hold it up, so
-     * another thread wakes those.
-     */
+    /** The loop wakes so many requests itself. More would hold it up, so another thread wakes those. */
     private static final int WOKEN_BY_LOOP_MAX = 64;
 
     private final Learner learner;
@@ -128,7 +126,7 @@ public final class ReadPoints {
             if (served.getNumberOfDependents() <= WOKEN_BY_LOOP_MAX) {
                 served.complete(point);
             } else {
-                served.completeAsync(() -> point, Thread::startVirtualThread);
+                served.completeAsync(() -> point, Workers.BRIEF);
             }
         }
     }

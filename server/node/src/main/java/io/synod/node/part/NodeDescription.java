@@ -34,6 +34,7 @@ import static io.synod.cluster.PaxosProperties.TRIM_EVERY_BYTES;
 import static io.synod.cluster.PaxosProperties.VALUE_BYTES_MAX;
 import static io.synod.cluster.PaxosProperties.WINDOW_MAX;
 
+import io.synod.cluster.BufferSizes;
 import io.synod.cluster.ClusterAddresses;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.ClusterTiming;
@@ -79,16 +80,19 @@ import org.jspecify.annotations.Nullable;
  * @param udp how the node's socket is bound
  * @param datagramBytesMax the largest datagram that the node sends
  * @param keys the keys that seal the node's datagrams; null for plain text
+ * @param buffers how large the buffers are that no property sets
  */
 public record NodeDescription(PropertyValues properties, NodeType role, int id, ClusterAddresses cluster,
         Quorums quorums, int trimQuorum, int trimMin, ClusterTiming timing, @Nullable Continuation continuation,
-        UdpSettings udp, int datagramBytesMax, @Nullable KeySource keys) {
+        UdpSettings udp, int datagramBytesMax, @Nullable KeySource keys, BufferSizes buffers) {
 
     /** The disk is the real bound of a durable acceptor. This many instances take 128 MB of memory. */
     private static final int DURABLE_INSTANCES_MAX = 1 << 25;
     private static final long DURABLE_BYTES_MAX = 1L << 40;
     private static final int MEMORY_INSTANCES_MAX = 1 << 20;
     private static final long MEMORY_BYTES_MAX = 256L << 20;
+    /** Leaves room for twice the default of {@code paxos.learner.trim-every-bytes}, as the checks demand. */
+    private static final long MEMORY_BYTES_MIN = 64L << 20;
 
     /**
      * Checks and completes the properties. It reads the file of keys, and opens nothing else.
@@ -96,6 +100,11 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
      * @throws ConfigurationException naming the property that is wrong, its value, and what it must be
      */
     public static NodeDescription of(PropertyValues properties) {
+        return of(properties, BufferSizes.USUAL);
+    }
+
+    /** Does the same for a node that shares its heap with an application. */
+    public static NodeDescription of(PropertyValues properties, BufferSizes buffers) {
         NodeType role = properties.find(ROLE);
         if (role == null) {
             throw ROLE.refuse(null, "a node must name its role: replica, proposer, acceptor, learner or client");
@@ -121,7 +130,8 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
         NodeDescription description = new NodeDescription(properties, role, id, cluster,
                 cluster.quorums(properties.find(QUORUM_PHASE1), properties.find(QUORUM_PHASE2)),
                 cluster.trimQuorum(trim), cluster.trimMin(properties.find(QUORUM_TRIM_MIN), trim),
-                ClusterTiming.of(properties), ClusterFile.continuation(properties), udp, datagramBytesMax, keys);
+                ClusterTiming.of(properties), ClusterFile.continuation(properties), udp, datagramBytesMax, keys,
+                buffers);
         description.checkTogether();
         return description;
     }
@@ -182,7 +192,8 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
     /** Returns how many bytes an acceptor stores at most. */
     public long storedBytesMax() {
         return Objects.requireNonNullElse(properties.find(STORED_BYTES_MAX),
-                properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE ? DURABLE_BYTES_MAX : MEMORY_BYTES_MAX);
+                properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE ? DURABLE_BYTES_MAX
+                        : Math.max(MEMORY_BYTES_MIN, buffers.of(MEMORY_BYTES_MAX)));
     }
 
     /** The directory of an acceptor's durable store, which need not exist. */

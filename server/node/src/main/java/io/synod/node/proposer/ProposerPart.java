@@ -76,7 +76,8 @@ public final class ProposerPart implements RolePart {
                 .withInstancesMax(Math.min(UNDECIDED_MAX, properties.get(INSTANCES_IN_FLIGHT_MAX)))
                 .withPartialInstancesMax(properties.get(PARTIAL_INSTANCES_IN_FLIGHT_MAX))
                 .withBytes(Math.min(ProposerSettings.Window.DEFAULT.bytesMin(), bytesInFlightMax), bytesInFlightMax);
-        int queuedBytesMax = properties.get(QUEUED_BYTES_MAX).intValue();
+        long queuedBytesMin = properties.find(QUEUED_BYTES_MAX) == null ? description.valueBytesMax() : 0;
+        int queuedBytesMax = (int) Math.max(queuedBytesMin, description.buffers().of(properties, QUEUED_BYTES_MAX));
         if (queuedBytesMax < description.valueBytesMax()) {
             throw QUEUED_BYTES_MAX.refuse(queuedBytesMax + " bytes",
                     "must be " + VALUE_BYTES_MAX + " or more, " + description.valueBytesMax() + " bytes here");

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One WebSocket that reads the delivered log, on a virtual thread of its own and at its own position. A client that
+ * One WebSocket that reads the delivered log, on a thread of its own and at its own position. A client that
  * does not read holds back only its own thread: sending waits, nothing is queued, and what it has not read yet it finds
  * in the log. One that gives no sign of life, neither takes what is sent nor answers a ping, is let go.
  */
@@ -75,7 +75,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
 
     /** @param onEnd told once why the subscription ended, on its thread */
     public void start(Consumer<SubscriptionEnd> onEnd) {
-        Thread.ofVirtual().name("subscriber-" + socket.id()).start(() -> {
+        socket.sendingThread().name("subscriber-" + socket.id()).start(() -> {
             SubscriptionEnd end = run();
             follower.close();
             onEnd.accept(end);

@@ -19,6 +19,14 @@ public interface SubscriberSocket {
         return true;
     }
 
+    /**
+     * Returns the kind of thread that sends. A service has thousands of readers, and its carriers to itself. Inside an
+     * application, a virtual thread may never get a carrier.
+     */
+    default Thread.Builder sendingThread() {
+        return Thread.ofVirtual();
+    }
+
     /** Sends a frame of text, at the next {@link #flush} at the latest. */
     void sendText(String frame) throws IOException;
 

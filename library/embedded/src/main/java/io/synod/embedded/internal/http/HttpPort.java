@@ -33,13 +33,19 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP port of a member, 1,000 above its UDP port and at the same address. Each connection has a virtual thread and
+ * The HTTP port of a member, 1,000 above its UDP port and at the same address. Each connection has a thread and
  * carries one request ({@code docs/decisions/0028-http-of-an-embedded-member.md}). Thread-safe.
  */
 public final class HttpPort implements AutoCloseable {
 
     private static final Logger log = Logger.of(HttpPort.class);
     private static final int CONNECTIONS_MAX = 8_192;
+
+    /**
+     * So many connections get platform threads, which run even while the application occupies all carriers. Further
+     * connections get virtual threads, so that a crowd of callers cannot use up the threads of the process.
+     */
+    private static final int PLATFORM_THREADS_MAX = 256;
     private static final int BACKLOG = 64;
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
@@ -118,7 +124,9 @@ public final class HttpPort implements AutoCloseable {
                 if (connections.size() >= CONNECTIONS_MAX) {
                     connection.abort();
                 } else {
-                    Thread thread = Thread.ofVirtual().name("synod-http-call").unstarted(() -> run(connection, server));
+                    Thread.Builder kind = connections.size() < PLATFORM_THREADS_MAX ? Thread.ofPlatform().daemon()
+                            : Thread.ofVirtual();
+                    Thread thread = kind.name("synod-http-call").unstarted(() -> run(connection, server));
                     connections.put(connection, thread);
                     thread.start();
                 }
@@ -168,6 +176,6 @@ public final class HttpPort implements AutoCloseable {
             connection.abort();
             thread.interrupt();
         });
-        connections.values().forEach(Threads::awaitEnd);
+        Threads.awaitEndOfAll(connections.values());
     }
 }

@@ -171,6 +171,12 @@ final class ServerWebSocket implements SubscriberSocket {
         return connection.isOpen() && !closeSent;
     }
 
+    /** The connection's thread calls this method, and the port has chosen that thread's kind. */
+    @Override
+    public Thread.Builder sendingThread() {
+        return Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    }
+
     @Override
     public void sendText(String frame) throws IOException {
         send(TEXT, frame.getBytes(StandardCharsets.UTF_8), false);
