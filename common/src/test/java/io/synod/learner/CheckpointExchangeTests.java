@@ -163,9 +163,8 @@ class CheckpointExchangeTests {
         asksBoth(0);
         lists("a");
 
-        assertThat(after(PATIENCE_NANOS)).hasSize(3).endsWith(new Warn("The change of members goes on without the"
+        assertThat(after(PATIENCE_NANOS)).containsExactly(new Warn("The change of members goes on without the"
                 + " snapshots of objects that only b may have: it does not answer"), new Settled(3));
-        lists("a");
         exchange.onNoList("b", "timed out", false);
         assertThat(after(WARN_NANOS)).containsExactly(new Ask("a"));
     }

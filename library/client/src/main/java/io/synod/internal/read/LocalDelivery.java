@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.cluster.BufferSizes;
 import io.synod.learner.Decided;
 import io.synod.learner.LogState;
 import io.synod.learner.Run;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalDelivery {
 
-    private static final long RECORDED_BYTES_MAX = 32L << 20;
+    private static final long RECORDED_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
     private static final int INSTANCE_OVERHEAD_BYTES = 256;
 
     /** One call of {@link #showProgress} serves at most this many readers, so that it keeps the loop only briefly. */

@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.cluster.BufferSizes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.SideTask;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalReader implements SideTask {
 
-    private static final long UNREAD_BYTES_MAX = 32L << 20;
+    private static final long UNREAD_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
     private static final int PART_BYTES = 128;
     private static final int VALUE_BYTES = 48;
 
