@@ -62,6 +62,12 @@ final class Constructed {
         return shared;
     }
 
+    /** Returns whether the constructor without arguments gives an object something that no snapshot has. */
+    static boolean givesUnstoredParts(Class<?> type, List<StateField> fields) {
+        return fields.stream().anyMatch(field -> !field.codec().stored().isImmutable()) && Instances.modelsOf(type)
+                .stream().anyMatch(model -> linksOf(model, fields).stream().anyMatch(Link::hasUnstoredParts));
+    }
+
     private static Set<Object> changeableIn(Object owner, List<StateField> fields) {
         Set<Object> values = identitySet();
         linksOf(owner, fields).stream().filter(Link::isChangeable).forEach(link -> values.add(link.value));

@@ -105,6 +105,40 @@ final class ContainerCodec extends SharedCodec {
         return ContainerForm.hasUnstoredParts(value);
     }
 
+    @Override
+    boolean canMove(Object from, Object to) {
+        return from.getClass() == to.getClass() && Sorting.of(from) == Sorting.of(to);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the elements are of the types that the codecs are made for
+    void move(Object from, Object to) {
+        if (from instanceof Map<?, ?> map) {
+            // Each entry is removed at once, so that a large map is not in the heap twice.
+            map.entrySet().removeIf(entry -> {
+                ((Map<Object, Object>) to).put(entry.getKey(), entry.getValue());
+                return true;
+            });
+        } else {
+            ((Collection<Object>) to).addAll((Collection<?>) from);
+        }
+    }
+
+    @Override
+    boolean isSameConstant(Object held, Object read) {
+        Collection<?> elements = elementsOf(held);
+        if (elements.size() != elementsOf(read).size() || Sorting.of(held) != Sorting.of(read)
+                || isChangeable(held) && !(held.getClass() == ContainerForm.FIXED_SIZE && canMove(read, held))) {
+            return false;
+        }
+        // The sets and maps of the JDK's factories have another order in each process.
+        boolean hasNoOrder = held.getClass().getName().startsWith("java.util.ImmutableCollections");
+        // An element's equals may leave some of its components out, which the fingerprint does not.
+        return elements.isEmpty() || codecs.stream().allMatch(codec -> codec.stored().isImmutable())
+                && (hasNoOrder ? held.equals(read) : Arrays.equals(elements.toArray(), elementsOf(read).toArray()))
+                && Fingerprint.of(this, held) == Fingerprint.of(this, read);
+    }
+
     private void writeAll(Collection<?> elements, boolean ordered, StateWriter out) {
         if (ordered || !out.isCanonical()) {
             for (Object element : elements) {
@@ -139,7 +173,7 @@ final class ContainerCodec extends SharedCodec {
         Comparator<?> own = (form.sorting() & Sorting.OWN) == 0 ? null : in.nextComparator();
         int count = in.readCount();
         Object container =
-                form.sorting() == Sorting.NONE ? unsorted(form, count, existing) : sorted(form, own, existing);
+                form.sorting() == Sorting.NONE ? unsorted(form, count, existing, in) : sorted(form, own, existing);
         boolean lacksComparator = form.sorting() == Sorting.OWN && own == null && Sorting.of(container) == Sorting.NONE;
         Object shown = lacksComparator ? StoredOrder.of(container)
                 : form.isUnmodifiable() ? form.unmodifiable(container) : container;
@@ -217,7 +251,7 @@ final class ContainerCodec extends SharedCodec {
         boolean compares = !(container instanceof List) && references != null
                 && (references.unfinished() > unfinished || in.isSnapshot() && (form.sorting() & Sorting.OWN) != 0);
         if (compares && references != null) {
-            references.refillAtEnd(() -> fill(container, elements));
+            references.refillAtEnd(container, () -> fill(container, elements));
             fillIfPossible(container, elements);
         } else {
             fill(container, elements);
@@ -249,11 +283,17 @@ final class ContainerCodec extends SharedCodec {
         }
     }
 
-    private Object unsorted(ContainerForm form, int count, @Nullable Object existing) {
-        if (existing != null && form.fits(existing)) {
+    private Object unsorted(ContainerForm form, int count, @Nullable Object existing, StateReader in) {
+        // A set or a map of another library may have an order without saying so, as those of Guava and Kotlin have.
+        boolean mayHaveOrder = !form.isOrdered() && form.kind() == 0 && in.isSnapshot();
+        if (existing != null && form.fits(existing) && !(mayHaveOrder
+                && (existing.getClass() == HashMap.class || existing.getClass() == HashSet.class))) {
             return existing;
         }
         Class<?> wanted = form.classFor(type);
+        if (mayHaveOrder && (wanted == Map.class || wanted == Set.class || wanted == Collection.class)) {
+            return wanted == Map.class ? LinkedHashMap.newLinkedHashMap(count) : LinkedHashSet.newLinkedHashSet(count);
+        }
         return wanted == ContainerForm.FIXED_SIZE ? Arrays.asList(new Object[count])
                 : make(wanted, form.isOrdered(), count);
     }

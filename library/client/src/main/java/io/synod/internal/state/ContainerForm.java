@@ -114,10 +114,17 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
     }
 
     static boolean isChangeable(Object container) {
-        return !TRAITS.get(container.getClass()).isUnmodifiable;
+        Traits traits = TRAITS.get(container.getClass());
+        return !traits.isUnmodifiable && (traits.kind != 0 || !ReadOnlyContainers.isReadOnly(container));
     }
 
-    /** Returns whether a container is of a class that is not stored, or is a map in the order of access. */
+    /** Returns whether a container is empty, and of a class that passes no change on to another container. */
+    static boolean isPlainAndEmpty(Object container) {
+        return TRAITS.get(container.getClass()).kind != 0
+                && (container instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) container).isEmpty());
+    }
+
+    /** Returns whether a container is changeable and of a class that is not stored, or is in the order of access. */
     static boolean hasUnstoredParts(Object container) {
         if (container instanceof LinkedHashMap<?, ?> map && map.getClass() == LinkedHashMap.class) {
             @SuppressWarnings("unchecked") // the probe is emptied first
@@ -126,7 +133,7 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
             List.of(1, 2, 1).forEach(key -> probe.put(key, key));
             return probe.firstEntry().getKey() == 2;
         }
-        return TRAITS.get(container.getClass()).kind == 0;
+        return TRAITS.get(container.getClass()).kind == 0 && isChangeable(container);
     }
 
     /**
@@ -143,7 +150,9 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
                 container instanceof SequencedMap || container instanceof EnumMap || container instanceof EnumSet
                         || container instanceof CopyOnWriteArraySet || container instanceof StoredOrder
                         || container instanceof Collection
-                                && (!(container instanceof Set) || container instanceof SequencedCollection);
+                                && (!(container instanceof Set) || container instanceof SequencedCollection)
+                        // No other process reads a copy, so a copy may keep whatever order another library has.
+                        || out.isGraph() && !out.isSnapshot() && !container.getClass().getName().startsWith("java.");
         out.writeByte(ordered ? ORDERED | out.noteSorting(container) : 0);
         if (out.isSnapshot()) {
             Traits traits = TRAITS.get(container.getClass());
@@ -181,10 +190,8 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
 
     /** Returns whether a container that a constructor has made may be filled again. */
     boolean fits(Object existing) {
-        Traits traits = TRAITS.get(existing.getClass());
-        return !isUnmodifiable && !traits.isUnmodifiable && existing.getClass() != FIXED_SIZE
-                && !(existing instanceof StoredOrder)
-                && (kind == 0 || kind == traits.kind);
+        return !isUnmodifiable && existing.getClass() != FIXED_SIZE && !(existing instanceof StoredOrder)
+                && (kind == 0 || kind == TRAITS.get(existing.getClass()).kind) && isChangeable(existing);
     }
 
     /** Returns a view of a container that refuses changes. */

@@ -83,12 +83,13 @@ public final class Detachment {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // an immutable value is its own copy, and its field may be final
     private void detach(Throwable thrown, Field field) {
         try {
             Object value = field.get(thrown);
             StateCodec codec = codecOf(field.getGenericType());
             Object copy = value == null ? null : codec == null ? copyOfAnyType(value) : codec.copy(value);
-            if (field.getType().isInstance(copy)) {
+            if (copy != value && field.getType().isInstance(copy)) {
                 field.set(thrown, copy);
             }
         } catch (RuntimeException | IllegalAccessException ignored) {

@@ -106,6 +106,17 @@ public final class Fingerprint {
         Objects.requireNonNull(drained).put(container, hash);
     }
 
+    /** Has a value take the place of one that was just read, and that may stand for a drained container. */
+    void replace(Object from, Object to, boolean isShared) {
+        LongSupplier hash = Objects.requireNonNull(drained).remove(from);
+        if (hash != null) {
+            standsFor(to, hash);
+        }
+        if (isShared) {
+            share(to);
+        }
+    }
+
     /** Returns what gives the hash of a drained container; null for another container. */
     @Nullable
     LongSupplier ofDrained(Object container) {

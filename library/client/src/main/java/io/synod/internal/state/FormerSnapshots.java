@@ -57,7 +57,7 @@ public final class FormerSnapshots {
                         + ". The snapshot was written by a library without versions: "
                         + "run the unchanged class with this library first");
             }
-            field.set(object, field.codec().read(in, field.get(object)));
+            field.readInto(object, in);
         }
         in.end();
     }

@@ -2,6 +2,7 @@ package io.synod.internal.state;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,8 +18,8 @@ final class ObjectCodec extends SharedCodec {
     /** This word stands before each constant in a description. */
     static final String FINAL = "final ";
 
-    /** A stored field; its field in this process is null if the class lacks it. */
-    private record Slot(StoredType.Part part, @Nullable StateField field, StateCodec codec) {}
+    /** A stored field; its field in this process is null if the class lacks it, and otherwise has an index. */
+    private record Slot(StoredType.Part part, @Nullable StateField field, int index, StateCodec codec) {}
 
     /**
      * The slots in the order in which they are written. Constants are the final fields of immutable types, which format
@@ -36,6 +37,12 @@ final class ObjectCodec extends SharedCodec {
     private final AtomicReferenceArray<@Nullable Order> orders = new AtomicReferenceArray<>(2);
     private volatile @Nullable Set<Object> shared;
     private volatile @Nullable Boolean leaf;
+    private volatile @Nullable StoringConstructor storingConstructor;
+    private volatile boolean isConstructorKnown;
+
+    /** The one instance of a Kotlin object; null for another class. */
+    private @Nullable Object singleton;
+
     private boolean asked;
 
     /** The fields are added by {@link #resolve}, since an object may hold others of its own type. */
@@ -62,6 +69,8 @@ final class ObjectCodec extends SharedCodec {
             stored().setLayout(
                     Shape.of(field.getGenericType(), shape.variables()).addTo(stored().layout(), field.getName()));
         }
+        // An object that inherits a variable has a state, and is stored like any other object.
+        singleton = fields.stream().allMatch(StateField::isFinal) ? KotlinClasses.singletonOf(type) : null;
     }
 
     /** Adds a field. One that hides a field of a superclass keeps the name, and the hidden one gets a mark. */
@@ -69,7 +78,7 @@ final class ObjectCodec extends SharedCodec {
         long hiding = fields.stream().filter(other -> other.name().equals(field.name())).count();
         stored().add(field.name() + "'".repeat((int) hiding), field.codec().stored(), field.isConstant());
         fields.add(field);
-        slots.add(new Slot(stored().parts().getLast(), field, field.codec()));
+        slots.add(new Slot(stored().parts().getLast(), field, fields.size() - 1, field.codec()));
     }
 
     /** Returns the fields that this process's class has. */
@@ -169,33 +178,126 @@ final class ObjectCodec extends SharedCodec {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // the very object is meant
     Object readNew(StateReader in, @Nullable Object existing) {
         int at = in.position();
-        int head = in.readHead(stored().layout());
+        boolean withConstants = (in.readHead(stored().layout()) & StateWriter.WITH_FINALS) != 0;
         Order order = order(in.references() != null);
-        Object fitting = existing != null && existing.getClass() == type ? existing : null;
-        Object value = (head & StateWriter.WITH_FINALS) != 0 ? readConstants(order.constants, in, fitting)
-                : Objects.requireNonNullElseGet(fitting,
-                        () -> in.isTrial() ? Instances.makeBare(type) : Instances.make(type));
-        in.made(at, value);
-        Fingerprint print = in.draining();
-        if (print != null && (head & StateWriter.WITH_FINALS) == 0 && !print.isRoot(value)) {
-            print.visitAtEnd(value, () -> hashFields(value, print, true));
+        Object fitting =
+                existing != null && (existing.getClass() == type || existing instanceof StandIn) ? existing : null;
+        if (singleton != null && (withConstants || fitting == null && !in.isTrial())) {
+            return readSingleton(singleton, withConstants ? order.constants : List.of(), order.others, at, in);
         }
-        if (value != fitting && !in.isTrial()) {
+        if (!withConstants) {
+            return readWithoutConstants(order.others, fitting, at, in);
+        }
+        @Nullable Object[] constants = new Object[order.constants.size()];
+        boolean same = fitting != null;
+        for (int i = 0; i < constants.length; i++) {
+            Slot slot = order.constants.get(i);
+            constants[i] = slot.codec.read(in, null);
+            same &= slot.field == null || fitting != null && Objects.equals(constants[i], slot.field.get(fitting));
+        }
+        // The constants of an existing object are not changed, because that object may be shared.
+        if (same && fitting != null) {
+            return readOthers(fitting, order.others, at, in, false);
+        }
+        in.spare(shared());
+        StoringConstructor constructor = storingConstructor();
+        return constructor == null ? readOthers(makeWith(order.constants, constants, in), order.others, at, in, false)
+                : readForConstructor(constructor, order, constants, at, in);
+    }
+
+    /** The stored fields are dropped. They are final, and belong to the whole process as static fields do. */
+    private static Object readSingleton(Object instance, List<Slot> constants, List<Slot> others, int at,
+            StateReader in) {
+        in.made(at, instance);
+        in.deeper(() -> {
+            constants.forEach(slot -> slot.codec.read(in, null));
+            others.forEach(slot -> slot.codec.read(in, null));
+        });
+        return instance;
+    }
+
+    /** Reads an object that each process makes itself, or one of format 1. */
+    private Object readWithoutConstants(List<Slot> others, @Nullable Object fitting, int at, StateReader in) {
+        Object value;
+        if (fitting instanceof StandIn standIn) {
+            value = Objects.requireNonNull(in.references()).mayBeReferred(at) ? forTrial(standIn.model(), true)
+                    : standIn;
+        } else if (fitting != null) {
+            value = fitting;
+        } else if (in.isTrial()) {
+            value = Instances.makeBare(type);
+        } else {
+            value = Instances.make(type);
             in.spare(shared());
         }
+        Fingerprint print = in.draining();
+        if (print != null && !print.isRoot(value)) {
+            print.visitAtEnd(value, () -> hashFields(value, print, true));
+        }
+        return readOthers(value, others, at, in, true);
+    }
+
+    private static Object readOthers(Object value, List<Slot> others, int at, StateReader in, boolean isFixed) {
+        in.made(at, value);
         in.deeper(() -> {
-            for (Slot slot : order.others) {
+            for (Slot slot : others) {
                 if (slot.field == null) {
                     slot.codec.read(in, null);
                 } else {
-                    slot.field.set(value, slot.codec.read(in, toFill(slot.field, value, in)));
+                    int position = StateField.positionOfNext(in);
+                    slot.field.restore(value, slot.codec.read(in, toFill(slot.field, value, in, isFixed)), position, in,
+                            isFixed);
                 }
             }
         });
         return value;
+    }
+
+    private @Nullable StoringConstructor storingConstructor() {
+        if (!isConstructorKnown) {
+            storingConstructor = StoringConstructor.of(type, fields).orElse(null);
+            isConstructorKnown = true;
+        }
+        return storingConstructor;
+    }
+
+    private Object readForConstructor(StoringConstructor constructor, Order order, @Nullable Object[] constants, int at,
+            StateReader in) {
+        // A command does not say which class a container had, so it gets the one of the constructor without arguments.
+        Object defaults = Instances.hasPlainConstructor(type) && !(additions.isEmpty() && order.others.isEmpty())
+                ? Instances.make(type) : null;
+        UnmadeObject unmade = new UnmadeObject(type, fields, constructor, defaults, in);
+        for (int i = 0; i < constants.length; i++) {
+            if (order.constants.get(i).field != null) {
+                unmade.put(order.constants.get(i).index, constants[i], -1);
+            }
+        }
+        for (StateField field : additions) {
+            unmade.put(fields.indexOf(field), defaults == null ? field.codec().empty() : field.get(defaults), -1);
+        }
+        in.made(at, unmade);
+        in.deeper(() -> {
+            for (Slot slot : order.others) {
+                int position = StateField.positionOfNext(in);
+                Object value = slot.codec.read(in,
+                        slot.field == null || defaults == null ? null : toFill(slot.field, defaults, in, false));
+                if (slot.field != null) {
+                    unmade.put(slot.index, value, position);
+                }
+            }
+        });
+        return unmade.made();
+    }
+
+    /**
+     * Returns what a trial reads in place of an object that each process makes itself.
+     *
+     * @param isReferred whether the state refers to the object, so that the application's code may get to see it
+     */
+    Object forTrial(Object model, boolean isReferred) {
+        return isReferred ? bareLike(model, new IdentityHashMap<>()) : new StandIn(model);
     }
 
     /**
@@ -205,7 +307,7 @@ final class ObjectCodec extends SharedCodec {
      *
      * @param made holds the empty objects by their models
      */
-    Object bareLike(Object model, Map<Object, Object> made) {
+    private Object bareLike(Object model, Map<Object, Object> made) {
         Object bare = Instances.makeBare(type);
         made.put(model, bare);
         for (Slot slot : slots) {
@@ -223,37 +325,30 @@ final class ObjectCodec extends SharedCodec {
     }
 
     /** Returns what the next value may be read into; null if it is to be made afresh. */
-    private static @Nullable Object toFill(StateField field, Object owner, StateReader in) {
-        // In a trial only the objects of bareLike are filled, which are stored without their constants.
-        boolean isOfTrial = in.isTrial()
-                && !(field.codec() instanceof ObjectCodec && (in.peek() & StateWriter.WITH_FINALS) == 0);
-        Object held = isOfTrial || field.codec().stored().isImmutable() ? null : field.get(owner);
+    private static @Nullable Object toFill(StateField field, Object owner, StateReader in, boolean isOwnerFixed) {
         // Only the existing object has the constants of one that was stored without them.
-        return !in.spares(held) || field.codec() instanceof ObjectCodec && (in.peek() & StateWriter.WITH_FINALS) == 0
-                ? held : null;
+        if (field.codec() instanceof ObjectCodec && (in.peek() & StateWriter.WITH_FINALS) == 0) {
+            if (owner instanceof StandIn standIn) {
+                Object model = field.isFinal() ? field.get(standIn.model()) : null;
+                return model == null ? null : new StandIn(model);
+            }
+            return field.get(owner);
+        }
+        // A trial runs beside the live state. It fills only what it could not replace, and what is certainly its own.
+        Object held = in.isTrial() && (isOwnerFixed || !field.isFinal()) ? null : field.toFill(owner);
+        return held == null || in.spares(held)
+                || in.isTrial() && field.codec() instanceof ContainerCodec && !ContainerForm.isPlainAndEmpty(held)
+                        ? null : held;
     }
 
-    /**
-     * Returns an object with the stored constants. The constants of an existing object are not changed, because that
-     * object may be shared.
-     */
-    private Object readConstants(List<Slot> constants, StateReader in, @Nullable Object existing) {
-        @Nullable Object[] read = new Object[constants.size()];
-        boolean same = true;
-        for (int i = 0; i < read.length; i++) {
-            StateField field = constants.get(i).field;
-            read[i] = constants.get(i).codec.read(in, null);
-            same &= field == null || existing != null && Objects.equals(read[i], field.get(existing));
-        }
-        if (same && existing != null) {
-            return existing;
-        }
+    /** Makes an object, and sets its constants by reflection. */
+    private Object makeWith(List<Slot> slotsOfConstants, @Nullable Object[] constants, StateReader in) {
         Object made =
                 in.isTrial() && !Instances.canMake(type) ? Instances.makeBare(type) : Instances.makeToBeFilled(type);
-        for (int i = 0; i < read.length; i++) {
-            StateField field = constants.get(i).field;
+        for (int i = 0; i < constants.length; i++) {
+            StateField field = slotsOfConstants.get(i).field;
             if (field != null) {
-                field.set(made, read[i]);
+                field.set(made, constants[i]);
             }
         }
         if (!additions.isEmpty() && !Instances.hasPlainConstructor(type)) {
@@ -326,6 +421,7 @@ final class ObjectCodec extends SharedCodec {
     @Override
     ObjectCodec bind(StoredType other, Evolution evolution, String where) {
         ObjectCodec bound = new ObjectCodec(type, other, fields);
+        bound.singleton = singleton;
         evolution.begin(this, bound);
         List<List<String>> names = IntStream.range(0, fields.size())
                 .mapToObj(at -> Stream
@@ -336,7 +432,7 @@ final class ObjectCodec extends SharedCodec {
         for (int at = 0; at < matches.length; at++) {
             StateField field = matches[at] < 0 ? null : fields.get(matches[at]);
             bound.additions.remove(field);
-            bound.slots.add(new Slot(other.parts().get(at), field, field == null ? new SkippedCodec(other.part(at))
+            bound.slots.add(new Slot(other.parts().get(at), field, matches[at], field == null ? new SkippedCodec(other.part(at))
                     : evolution.bind(field.codec(), other.part(at), type.getSimpleName() + "." + field.name())));
         }
         evolution.countIfExtended(bound.additions);

@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +42,8 @@ public final class ObjectState {
      */
     private record Initial(List<Constructed.Link> links, byte[] bytes, Set<Object> changeable) {}
 
+    private static final System.Logger log = System.getLogger(ObjectState.class.getName());
+
     private final Object object;
     private final Map<String, StateField> fields = new LinkedHashMap<>();
     private final Fields own;
@@ -73,6 +74,10 @@ public final class ObjectState {
             throw new IllegalArgumentException("the state of " + object.getClass().getSimpleName()
                     + " cannot be stored: " + e.getMessage() + ". To leave a field out of the state, make it transient",
                     e);
+        }
+        if (KotlinClasses.singletonOf(object.getClass()) != null) {
+            log.log(System.Logger.Level.WARNING, () -> object.getClass().getName() + " is a Kotlin object. Its"
+                    + " properties are static, so snapshots lack them and a restart loses them. Make it a class");
         }
     }
 
@@ -178,7 +183,7 @@ public final class ObjectState {
             StateReader in = new StateReader(initial.bytes).asSnapshot();
             in.readByte();
             in.made(0, object);
-            field.set(object, field.codec().read(in, field.get(object)));
+            field.readInto(object, in);
             in.end();
         }
     }
@@ -200,7 +205,7 @@ public final class ObjectState {
                 || in.remaining() > Spool.IN_HEAP_BYTES_MAX && comesBackInPieces(version, in, referred, fingerprint)) {
             return;
         }
-        Object trial = version.codec.bareLike(object, new IdentityHashMap<>());
+        Object trial = version.codec.forTrial(object, referred.get(0));
         readInto(trial, version, in.asTrial(referred, null));
         if (Fingerprint.ofState(version.codec, trial) != fingerprint) {
             throw new IllegalArgumentException(
@@ -215,7 +220,7 @@ public final class ObjectState {
      * code may have looked into a container that was drained.
      */
     private boolean comesBackInPieces(Fields version, StateReader in, BitSet referred, long fingerprint) {
-        Object trial = version.codec.bareLike(object, new IdentityHashMap<>());
+        Object trial = version.codec.forTrial(object, referred.get(0));
         Fingerprint print = Fingerprint.draining(trial);
         try {
             readInto(trial, version, in.asTrial(referred, print));

@@ -2,6 +2,7 @@ package io.synod.internal.state;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,11 @@ final class References {
     /** Holds the existing values that are being used. Two stored values must not be read into one of them. */
     private final IdentityTable taken = new IdentityTable();
 
+    /** Holds the indexes of the values that a reference has led to. */
+    private final BitSet used = new BitSet();
+
     private final List<Runnable> refills = new ArrayList<>();
+    private final IdentityTable refilled = new IdentityTable();
     private long unfinished;
 
     References() {
@@ -58,9 +63,9 @@ final class References {
         }
         int index = isBehindLast(at) || !mayBeReferred.test(at) ? NONE : begin(at);
         long before = unfinished;
-        Object value =
-                codec.readNew(in, existing != null && taken.putIfAbsent(existing, 0) == IdentityTable.ABSENT ? existing
-                        : null);
+        // A trial fills only final fields of new objects, and must not keep the values that it drains.
+        boolean isFree = existing != null && (in.isTrial() || taken.putIfAbsent(existing, 0) == IdentityTable.ABSENT);
+        Object value = codec.readNew(in, isFree ? existing : null);
         if (index == NONE) {
             made(at, value);
         } else {
@@ -111,7 +116,30 @@ final class References {
         Object value = index == NONE ? passedOver.get(position) : values[index];
         // A value that was passed over counts as unfinished, which only has a container filled twice.
         unfinished += value == null || index != NONE && areWhole[index] ? 0 : 1;
-        return value;
+        if (index != NONE) {
+            used.set(index);
+        }
+        return value instanceof UnmadeObject unmade ? unmade.madeEarly() : value;
+    }
+
+    boolean mayBeReferred(int position) {
+        return mayBeReferred.test(position);
+    }
+
+    /** Has later references lead to another value, and returns true, unless the value is needed any longer. */
+    boolean redirect(int position, Object from, Object to) {
+        if (refilled.get(from) != IdentityTable.ABSENT) {
+            return false;
+        }
+        if (!mayBeReferred.test(position)) {
+            return true;
+        }
+        int index = indexOf(position);
+        if (index == NONE || used.get(index)) {
+            return false;
+        }
+        values[index] = to;
+        return true;
     }
 
     void made(int position, Object value) {
@@ -131,7 +159,8 @@ final class References {
     }
 
     /** Fills a container again at the end, because its elements could not be hashed or compared before. */
-    void refillAtEnd(Runnable refill) {
+    void refillAtEnd(Object container, Runnable refill) {
+        var unused = refilled.putIfAbsent(container, 0);
         refills.add(refill);
     }
 

@@ -201,7 +201,7 @@ final class ScalarCodec extends SharedCodec {
     @Override
     public @Nullable Object read(StateReader in, @Nullable Object existing) {
         if (!isImmutable) {
-            return super.read(in, null);
+            return super.read(in, existing);
         }
         return primitive || in.readPresence() ? reader.apply(in) : null;
     }
@@ -214,7 +214,35 @@ final class ScalarCodec extends SharedCodec {
     @Override
     Object readNew(StateReader in, @Nullable Object existing) {
         in.readByte();
-        return reader.apply(in);
+        Object read = reader.apply(in);
+        if (existing == null || !canMove(read, existing)) {
+            return read;
+        }
+        move(read, existing);
+        return existing;
+    }
+
+    @Override
+    boolean canMove(Object from, Object to) {
+        return !isImmutable && from.getClass() == to.getClass()
+                && (!(from instanceof byte[] bytes) || bytes.length == ((byte[]) to).length);
+    }
+
+    @Override
+    void move(Object from, Object to) {
+        switch (to) {
+            case byte[] bytes -> System.arraycopy((byte[]) from, 0, bytes, 0, bytes.length);
+            case Date date -> date.setTime(((Date) from).getTime());
+            case BitSet bits -> {
+                bits.clear();
+                bits.or((BitSet) from);
+            }
+            case StringBuilder text -> text.replace(0, text.length(), from.toString());
+            case AtomicInteger number -> number.set(((AtomicInteger) from).get());
+            case AtomicLong number -> number.set(((AtomicLong) from).get());
+            case AtomicBoolean flag -> flag.set(((AtomicBoolean) from).get());
+            default -> super.move(from, to);
+        }
     }
 
     /** Reads what follows the byte which says that a value is there. */

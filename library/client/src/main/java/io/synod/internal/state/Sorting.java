@@ -42,7 +42,20 @@ final class Sorting {
         if (comparator.equals(String.CASE_INSENSITIVE_ORDER)) {
             return heap | IGNORING_CASE;
         }
+        if (container.getClass().getName().contains("ImmutableSorted")) {
+            // Guava's sorted collections have comparators of their own even for the natural order.
+            if (isOfGuava(comparator, "NaturalOrdering")) {
+                return NATURAL;
+            }
+            if (isOfGuava(comparator, "ReverseNaturalOrdering") || isOfGuava(comparator.reversed(), "NaturalOrdering")) {
+                return REVERSE;
+            }
+        }
         return heap | (comparator.equals(Comparator.reverseOrder()) ? REVERSE : OWN);
+    }
+
+    private static boolean isOfGuava(Comparator<?> comparator, String name) {
+        return comparator.getClass().getName().equals("com.google.common.collect." + name);
     }
 
     static @Nullable Comparator<?> comparator(Object container) {

@@ -61,6 +61,21 @@ public abstract class StateCodec {
         return false;
     }
 
+    /** Returns whether a changeable value can take over all that is stored of another one. */
+    boolean canMove(Object from, Object to) {
+        return false;
+    }
+
+    /** Has an empty value take over the contents of one that is dropped afterwards, if {@link #canMove} allows it. */
+    void move(Object from, Object to) {
+        throw new IllegalStateException("a " + this + " cannot be moved");
+    }
+
+    /** Returns whether a value is one that is not filled again, and has the same contents as one that was read. */
+    boolean isSameConstant(Object held, Object read) {
+        return false;
+    }
+
     /**
      * Returns the type as one would write it, with the parts of the application's own types. The text changes whenever
      * those parts change.

@@ -116,17 +116,19 @@ public final class StateCodecs {
         }
         boolean plain = !type.isInterface() && !Modifier.isAbstract(type.getModifiers())
                 && !type.getName().startsWith("java.") && !type.getName().startsWith("javax.");
+        if ((!plain || type.getSuperclass() != Object.class)
+                && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type))) {
+            throw new IllegalArgumentException(where + ": " + type.getName() + " is a custom collection class;"
+                    + " declare it by its interface in java.util, such as List, Set or Map, or name a codec for it by"
+                    + " @StoredBy");
+        }
         if (!plain) {
             throw new IllegalArgumentException(where + ": there is no way to store a " + type.getName()
                     + "; numbers, texts, times, enums, records, sealed types, collections and plain classes"
                     + " can be stored,"
-                    + " and other types by a codec that @StoredBy names");
-        }
-        if (type.getSuperclass() != Object.class && type.getSuperclass() != null
-                && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type))) {
-            throw new IllegalArgumentException(
-                    where + ": " + type.getName() + " is a custom collection class; declare it by its interface,"
-                            + " or name a codec for it by @StoredBy");
+                    + " and other types by a codec that @StoredBy names"
+                    + (KotlinClasses.isKotlin(type)
+                            ? ". A sealed type of Kotlin must be compiled with a jvmTarget of 17 or later" : ""));
         }
         ObjectCodec codec = new ObjectCodec(type);
         known.put(shape, codec);

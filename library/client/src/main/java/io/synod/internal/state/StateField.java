@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,13 @@ final class StateField {
     private static final Set<String> LOGGERS = Set.of("java.lang.System$Logger", "java.util.logging.Logger",
             "org.slf4j.Logger", "org.apache.logging.log4j.Logger", "org.apache.commons.logging.Log");
 
+    private static final System.Logger log = System.getLogger(StateField.class.getName());
+
     private final Field field;
     private final StateCodec codec;
     private final List<String> formerNames;
     private final boolean isConstant;
+    private volatile boolean wasSetAlthoughFinal;
 
     private StateField(Field field, StateCodec codec, List<String> formerNames) {
         this.field = field;
@@ -147,21 +151,72 @@ final class StateField {
     @Nullable
     Object get(Object owner) {
         try {
-            return field.get(owner);
+            return owner instanceof StandIn standIn ? standIn.get(this) : field.get(owner);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // A refilled collection stays in its field, which may be final.
+    /** Returns what the field's next value may be read into. A scalar is filled only if it cannot be replaced. */
+    @Nullable
+    Object toFill(Object owner) {
+        return codec.stored().isImmutable() || codec instanceof ScalarCodec && !isFinal() ? null : get(owner);
+    }
+
+    /** Returns where the value begins that is read next; -1 if only a reference to it follows. */
+    static int positionOfNext(StateReader in) {
+        return in.peek() == StateWriter.REFERENCE ? -1 : in.position();
+    }
+
+    /** Reads the field of an object that each process makes itself, as this process's version stores it. */
+    void readInto(Object fixed, StateReader in) {
+        int position = positionOfNext(in);
+        restore(fixed, codec.read(in, toFill(fixed)), position, in, true);
+    }
+
+    /**
+     * Gives the field a value that was read. A final field keeps a read-only container with the same elements.
+     *
+     * @param position what {@link #positionOfNext} has returned
+     * @param isOwnerFixed whether the stored owner was made in the same way as this one
+     */
+    @SuppressWarnings("ReferenceEquality") // the very object is meant
+    void restore(Object owner, @Nullable Object value, int position, StateReader in, boolean isOwnerFixed) {
+        Object held = isFinal() && !isConstant ? get(owner) : null;
+        Fingerprint print = in.draining();
+        boolean stays = held != null && value != null && held != value
+                && (print == null || print.ofDrained(value) == null) && codec.isSameConstant(held, value)
+                // The elements of a list of Arrays.asList can be replaced, so all who hold it must get the same list.
+                && (codec.isChangeable(held) ? in.redirect(position, value, held)
+                        : isOwnerFixed || !codec.isChangeable(value));
+        if (!stays) {
+            set(owner, value);
+        }
+    }
+
     void set(Object owner, @Nullable Object value) {
-        if (field.getType().isPrimitive() || value != get(owner)) {
+        if (owner instanceof StandIn standIn) {
+            standIn.set(this, value);
+        } else if (!isFinal() || !holds(owner, value)) {
+            if (isFinal() && !wasSetAlthoughFinal) {
+                wasSetAlthoughFinal = true;
+                log.log(System.Logger.Level.DEBUG, () -> "The final field " + nameOf(field) + " is set by reflection");
+            }
             try {
                 field.set(owner, value);
             } catch (IllegalAccessException e) {
-                throw new IllegalStateException(e);
+                throw new IllegalStateException("this JVM does not let the final field " + nameOf(field)
+                        + " be set. Start it with --enable-final-field-mutation="
+                        + Objects.requireNonNullElse(StateField.class.getModule().getName(), "ALL-UNNAMED")
+                        + ", or give the class a constructor that only stores its arguments, or remove 'final'", e);
             }
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the application's equals may leave something out
+    private boolean holds(Object owner, @Nullable Object value) {
+        Object held = get(owner);
+        return value == held || (field.getType().isPrimitive() || held instanceof String) && Objects.equals(value, held);
     }
 
     /** Returns the field as one would declare it. */

@@ -176,6 +176,25 @@ public final class StateReader {
         }
     }
 
+    /**
+     * Has another value take the place of one that was read, and returns true, unless somebody holds the latter.
+     *
+     * @param position where the value began; negative if it was not read at this place, but referred to
+     */
+    boolean redirect(int position, Object from, Object to) {
+        if (references == null) {
+            return true;
+        }
+        boolean isReferred = position >= 0 && references.mayBeReferred(position);
+        if (position < 0 || !references.redirect(position, from, to)) {
+            return false;
+        }
+        if (draining != null) {
+            draining.replace(from, to, isReferred);
+        }
+        return true;
+    }
+
     /** Returns how many bytes were read. */
     int position() {
         return shift + at - start;
