@@ -29,6 +29,9 @@ final class Agreement {
      */
     static final long REPORTS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** This sender never reports. */
+    private static final long UNKNOWN_COPY = Long.MIN_VALUE;
+
     private static final int CHECKS_MAX = 64;
     private static final int PLACES_MAX = 1_024;
 
@@ -38,6 +41,7 @@ final class Agreement {
         boolean isReported;
         long untilNanos;
         boolean isOpen = true;
+        boolean needsAllStates;
     }
 
     /**
@@ -79,7 +83,12 @@ final class Agreement {
         }
     }
 
-    /** Returns whether another copy is known to run. */
+    /** Says that this copy has left out notices, so that its first check waits for copies which it does not know. */
+    void onNoticesMissed() {
+        others.add(UNKNOWN_COPY);
+    }
+
+    /** Returns whether another copy may run. */
     boolean hasOthers() {
         return !others.isEmpty();
     }
@@ -118,6 +127,11 @@ final class Agreement {
         return doubted != 0 && checks.tailMap(doubted).values().stream().noneMatch(check -> check.isOpen);
     }
 
+    /** Returns whether a check is open, or this copy may differ. */
+    boolean isBusy() {
+        return doubted != 0 || checks.values().stream().anyMatch(check -> check.isOpen);
+    }
+
     /** Returns the highest instance at which this copy may differ; 0 for none. Any thread may call it. */
     long doubted() {
         return doubted;
@@ -133,6 +147,14 @@ final class Agreement {
     }
 
     /**
+     * Has the check that was just begun disputed if another copy leaves out the hash of its state. A copy of 0.3.0 does
+     * so unless it is asked for that hash, however small the state is.
+     */
+    void requireAllStates(long instance) {
+        Objects.requireNonNull(checks.get(instance)).needsAllStates = true;
+    }
+
+    /**
      * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the
      * reports of the others may stand behind the same backlog.
      */
@@ -143,6 +165,11 @@ final class Agreement {
                 check.untilNanos = nowNanos + REPORTS_NANOS;
             }
         }
+    }
+
+    /** Says that this copy is held up by one entry. The reports that it waits for may stand behind that entry. */
+    void onHeldUp(long nowNanos) {
+        checks.values().forEach(check -> check.untilNanos = nowNanos + REPORTS_NANOS);
     }
 
     /** Takes another copy's report. */
@@ -196,7 +223,7 @@ final class Agreement {
 
     private boolean isDisputed(Check check) {
         Notice.Report own = Objects.requireNonNull(check.reports.get(self));
-        return check.reports.values().stream()
+        return check.needsAllStates && own.stateHash() != null || check.reports.values().stream()
                 .anyMatch(report -> !differ(own.hash(), report.hash()) && differ(own.stateHash(), report.stateHash()));
     }
 

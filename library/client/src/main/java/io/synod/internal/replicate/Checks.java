@@ -134,6 +134,9 @@ final class Checks {
                 new Notice.Report(instance, isComparable ? digest(ofState) : null, machine.throwCount(),
                         withState ? null : ofState);
         schedule.onVerdict(parts.agreement().begin(report), false);
+        if (!machine.isLarge()) {
+            parts.agreement().requireAllStates(instance);
+        }
         // The other copies wait only a moment for the report, so it leaves before the snapshot is written.
         parts.submit(report);
         if (storesSnapshot && isComparable && schedule.begin(log, instance)) {
@@ -156,7 +159,7 @@ final class Checks {
     }
 
     private boolean comparesState(long instance) {
-        if (withState || storesSnapshot || read(machine::isSmallNow)) {
+        if (withState || storesSnapshot || read(() -> machine.isSmallNow(taker != null))) {
             return true;
         }
         Long other = taker;
@@ -224,6 +227,12 @@ final class Checks {
         parts.agreement().abandon();
         parts.held().abandon(why);
         schedule.abandon();
+    }
+
+    /** Returns whether no check or snapshot is under way or about to be, and no calls need to be counted. */
+    boolean isIdle(long nowNanos) {
+        return !isAsked && !parts.agreement().isBusy() && !schedule.isPending(nowNanos)
+                && !(machine.isLarge() && turns.isCalled());
     }
 
     /** Asks for a check if one is due. */

@@ -170,6 +170,8 @@ public final class ObjectCopy<T> {
             return InvocationHandler.invokeDefault(self, method, arguments);
         }
         Class<?> declaring = method.getDeclaringClass();
+        // On the module path a private lookup needs this library to read the application's module.
+        ObjectCopy.class.getModule().addReads(declaring.getModule());
         return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup()).unreflectSpecial(method, declaring)
                 .asFixedArity().bindTo(self).invokeWithArguments(arguments);
     }
@@ -341,10 +343,9 @@ public final class ObjectCopy<T> {
         }
     }
 
-    /** Gives all that a version lacks, at any depth, its initial value. Copies differ in it, by when they started. */
-    void dropAdditions(BoundVersion version, Supplier<Spool> spools) {
-        if (!version.lacksNestedParts()) {
-            resetAdditions(version);
+    /** Replaces the objects within the state. All that a version lacks, at any depth, gets its initial value. */
+    void saveAndRestore(BoundVersion version, Supplier<Spool> spools) {
+        if (state == null) {
             return;
         }
         try (Spool spool = spools.get()) {

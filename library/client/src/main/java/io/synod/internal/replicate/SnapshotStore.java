@@ -36,6 +36,9 @@ public final class SnapshotStore {
 
     private static final String NEW_OBJECT = "synod-new-object";
 
+    /** So many instances after a snapshot are quickly read, and their notices tell which other copies run. */
+    private static final long READ_ANYWAY = 100;
+
     /**
      * A state of the object.
      *
@@ -72,8 +75,9 @@ public final class SnapshotStore {
         /** Returns the last instance that the copy need not read; 0 for none. */
         public long through() {
             if (snapshot != null) {
-                return history == null || history.changedAt() > snapshot.instance() ? snapshot.instance()
-                        : Math.max(snapshot.instance(), history.instance());
+                boolean isUnchanged = history != null && history.changedAt() <= snapshot.instance()
+                        && history.instance() - snapshot.instance() > READ_ANYWAY;
+                return isUnchanged ? history.instance() : snapshot.instance();
             }
             if (history == null) {
                 return 0;
@@ -227,7 +231,7 @@ public final class SnapshotStore {
         String silent = first.silent == null ? answers.silent : first.silent;
         Found fromCreation = new Found(null, skipped, areDiskless, history);
         boolean isCreationKnown = history != null && (history.past() == ObjectHistory.Past.NONE
-                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && retained > 1);
+                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && first.diskless == 0 && retained > 1);
         if (isCreationKnown && retained <= fromCreation.through() + 1) {
             return fromCreation;
         }
@@ -241,18 +245,18 @@ public final class SnapshotStore {
         if (known != null && (history == null || isCreationKnown && history.createdAt() == 0)) {
             throw new IOException("it is not known yet whether '" + name + "' is new in the cluster's log");
         }
-        throw gone(first.diskless == 0, history == null ? null : history.past());
+        throw gone(first.diskless == 0, history);
     }
 
-    /** @param past null below protocol level 4 */
-    private Failure gone(boolean kept, ObjectHistory.@Nullable Past past) throws IOException, InterruptedException {
+    /** @param history null below protocol level 4 */
+    private Failure gone(boolean kept, @Nullable ObjectHistory history) throws IOException, InterruptedException {
         String advice = "";
         // Only a person can tell an object that is new from one whose snapshots were lost before level 4.
-        if (past == ObjectHistory.Past.UNKNOWN) {
+        if (kept && history != null && history.past() == ObjectHistory.Past.UNKNOWN && history.createdAt() != 1) {
             advice = ". The log began below protocol level 4. If the object is new, check that 'synod objects' lists"
                     + " all objects that you have used, and run 'synod objects confirm --yes' once for this log";
         } else if (kept) {
-            advice = (past == null ? ". If the object is new, declare that once"
+            advice = (history == null ? ". If the object is new, declare that once"
                     : ". To let the object begin anew, say so")
                     + " with this call: " + learners.get().getFirst().howToStore(name, NEW_OBJECT);
         }
