@@ -685,6 +685,7 @@
         <module>tools/system-tests/samples</module>
         <module>tools/system-tests/samples/boot-3.5</module>
         <module>tools/system-tests/samples/kafka-streams</module>
+        <module>tools/system-tests/samples/kotlin</module>
         <module>tools/system-tests/samples/module-path</module>
       </modules>
       <properties>

@@ -306,6 +306,19 @@
         </dependency>
         <dependency>
           <groupId>io.synod</groupId>
+          <artifactId>synod-sample-kotlin</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.synod</groupId>
           <artifactId>synod-sample-module-path</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

@@ -47,6 +47,7 @@ class SamplesIT {
     @CsvSource({
             "boot-3.5, jackson-annotations-2.19.4.jar",
             "kafka-streams, rocksdbjni-7.9.2.jar",
+            "kotlin, kotlin-stdlib-2.4.21.jar",
             "module-path, synod-embedded-*.jar",
     })
     void aSampleWritesRestartsAndReads(String sample, String jar) throws Exception {
