@@ -432,7 +432,8 @@ final class ObjectCodec extends SharedCodec {
         for (int at = 0; at < matches.length; at++) {
             StateField field = matches[at] < 0 ? null : fields.get(matches[at]);
             bound.additions.remove(field);
-            bound.slots.add(new Slot(other.parts().get(at), field, matches[at], field == null ? new SkippedCodec(other.part(at))
+            bound.slots.add(new Slot(other.parts().get(at), field, matches[at], field == null
+                    ? new SkippedCodec(other.part(at))
                     : evolution.bind(field.codec(), other.part(at), type.getSimpleName() + "." + field.name())));
         }
         evolution.countIfExtended(bound.additions);

@@ -47,7 +47,8 @@ final class Sorting {
             if (isOfGuava(comparator, "NaturalOrdering")) {
                 return NATURAL;
             }
-            if (isOfGuava(comparator, "ReverseNaturalOrdering") || isOfGuava(comparator.reversed(), "NaturalOrdering")) {
+            if (isOfGuava(comparator, "ReverseNaturalOrdering")
+                    || isOfGuava(comparator.reversed(), "NaturalOrdering")) {
                 return REVERSE;
             }
         }

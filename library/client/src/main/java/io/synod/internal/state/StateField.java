@@ -216,7 +216,8 @@ final class StateField {
     @SuppressWarnings("ReferenceEquality") // the application's equals may leave something out
     private boolean holds(Object owner, @Nullable Object value) {
         Object held = get(owner);
-        return value == held || (field.getType().isPrimitive() || held instanceof String) && Objects.equals(value, held);
+        return value == held
+                || (field.getType().isPrimitive() || held instanceof String) && Objects.equals(value, held);
     }
 
     /** Returns the field as one would declare it. */

@@ -83,7 +83,8 @@ final class UnmadeObject {
         Object value = valueAt(index);
         Object held = field.isFinal() ? field.get(object) : null;
         if (held != null && value != null && held != value && isOfStoringConstructor && constructor.makesOwn(field)
-                && !in.spares(value) && field.codec().canMove(value, held) && in.redirect(positions[index], value, held)) {
+                && !in.spares(value) && field.codec().canMove(value, held)
+                && in.redirect(positions[index], value, held)) {
             field.codec().move(value, held);
         } else {
             field.restore(object, value, positions[index], in, false);
