@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ExchangePeer {
 
     static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /** The interval doubles up to this length while the peer's list stays the same, so that an idle cluster is cheap. */
+    /**
+     * The interval doubles up to this length while the peer's list stays the same, so that an idle cluster is cheap.
+     */
     static final long INTERVAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
     /** Nothing waits longer than this for a peer, because a dead learner must not stop a copy or a change. */
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
