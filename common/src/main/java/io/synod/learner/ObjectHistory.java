@@ -29,7 +29,8 @@ public record ObjectHistory(LogId log, long instance, long createdAt, long chang
     /** Returns the bytes that {@link #read} reads. */
     @SuppressWarnings("EnumOrdinal") // the enum says that its ordinals are sent
     public byte[] toBytes() {
-        return ByteBuffer.allocate(BYTES).putLong(log.value()).putLong(instance).putLong(createdAt).putLong(changedAt).putLong(changedMillis)
+        return ByteBuffer.allocate(BYTES).putLong(log.value()).putLong(instance).putLong(createdAt).putLong(changedAt)
+                .putLong(changedMillis)
                 .put((byte) past.ordinal()).array();
     }
 

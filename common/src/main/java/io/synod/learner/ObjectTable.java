@@ -74,7 +74,8 @@ final class ObjectTable {
     ObjectHistory historyOf(String name, LogId log, long position) {
         Span span = changes.getOrDefault(ObjectLayout.keyOf(name), new Span(0, unknownThrough, 0));
         Past ofOldLog = isConfirmed ? Past.CONFIRMED : Past.UNKNOWN;
-        return new ObjectHistory(log, position, span.first, span.last, span.lastMillis, unknownThrough == 0 ? Past.NONE : ofOldLog);
+        return new ObjectHistory(log, position, span.first, span.last, span.lastMillis,
+                unknownThrough == 0 ? Past.NONE : ofOldLog);
     }
 
     /** Returns how many bytes {@link #writeTo} writes. */
@@ -84,6 +85,7 @@ final class ObjectTable {
 
     void writeTo(ByteBuffer out) {
         out.putLong(unknownThrough).put((byte) (isConfirmed ? 1 : 0)).putInt(changes.size());
-        changes.forEach((key, span) -> out.putLong(key).putLong(span.first).putLong(span.last).putLong(span.lastMillis));
+        changes.forEach(
+                (key, span) -> out.putLong(key).putLong(span.first).putLong(span.last).putLong(span.lastMillis));
     }
 }

@@ -105,7 +105,9 @@ public final class ObjectsCommand implements Callable<Integer> {
                 Appender appender = Appender.start(role -> ClientNode.of(file, role), file.clientSettings(),
                         learners::streamCalls, callbacks, false)) {
             out.println(object == null
-                    ? "from instance " + ObjectAdmin.confirm(names(list(cluster.roster(file), calls)), appender, learners) + " on, an object without a snapshot"
+                    ? "from instance "
+                            + ObjectAdmin.confirm(names(list(cluster.roster(file), calls)), appender, learners)
+                            + " on, an object without a snapshot"
                             + " counts as new, unless the log has changed it since protocol level 4"
                     : act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
             out.flush();

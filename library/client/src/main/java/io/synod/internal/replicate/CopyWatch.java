@@ -133,8 +133,9 @@ final class CopyWatch {
         if (!isReady) {
             failWaitingCalls(now);
         }
-        isResting = isReady && !hasChanged && phase == CopyEntries.Phase.IDLE && !machine.isAhead() && checks.isIdle(now)
-                && entries.estimateMillis(now + 2 * REST_NANOS) < machine.time().timers().nextMillis();
+        isResting =
+                isReady && !hasChanged && phase == CopyEntries.Phase.IDLE && !machine.isAhead() && checks.isIdle(now)
+                        && entries.estimateMillis(now + 2 * REST_NANOS) < machine.time().timers().nextMillis();
         if (now - entries.errorNanos() > WARNING_NANOS) {
             parts.status().clear(CopyStatus.Concern.ERROR);
         }

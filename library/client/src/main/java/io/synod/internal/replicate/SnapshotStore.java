@@ -231,7 +231,8 @@ public final class SnapshotStore {
         String silent = first.silent == null ? answers.silent : first.silent;
         Found fromCreation = new Found(null, skipped, areDiskless, history);
         boolean isCreationKnown = history != null && (history.past() == ObjectHistory.Past.NONE
-                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && first.diskless == 0 && retained > 1);
+                || history.past() == ObjectHistory.Past.CONFIRMED && silent == null && first.diskless == 0
+                        && retained > 1);
         if (isCreationKnown && retained <= fromCreation.through() + 1) {
             return fromCreation;
         }
