@@ -11,6 +11,7 @@ import io.synod.lock.internal.LocksInMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -312,5 +313,230 @@ class FinalFieldsTests {
 
         assertThat(tags.last.tags).isInstanceOf(TreeSet.class).containsExactly("a", "b");
         assertThat(setByReflection).isEmpty();
+    }
+
+    static final class Audit {
+        final AtomicLong created;
+        final AtomicLong updated;
+
+        Audit() {
+            created = new AtomicLong();
+            updated = created;
+        }
+
+        Audit(AtomicLong created, AtomicLong updated) {
+            this.created = created;
+            this.updated = updated;
+        }
+    }
+
+    /** One of the fields that share a value belongs to another object. */
+    static final class Span {
+        final long[] from;
+        final long[] to;
+        final AtomicLong count;
+        final Audit audit;
+
+        Span() {
+            from = new long[1];
+            to = from;
+            count = new AtomicLong();
+            audit = new Audit(count, new AtomicLong());
+        }
+
+        Span(long[] from, long[] to, AtomicLong count, Audit audit) {
+            this.from = from;
+            this.to = to;
+            this.count = count;
+            this.audit = audit;
+        }
+    }
+
+    interface Audits {
+        @Command
+        void add(Audit audit);
+    }
+
+    static final class InMemoryAudits implements Audits {
+        final List<Audit> audits = new ArrayList<>();
+        final List<Span> spans = new ArrayList<>();
+
+        @Override
+        public void add(Audit audit) {
+            audits.add(audit);
+        }
+    }
+
+    private static Audit audit() {
+        return new Audit(new AtomicLong(1), new AtomicLong(2));
+    }
+
+    @Test
+    void fieldsThatBeginWithOneValueGetTheirOwnFromACommand() {
+        InMemoryAudits audits = new InMemoryAudits();
+        LocalCopy<Audits> copy = new LocalCopy<>(Audits.class, audits);
+
+        copy.apply(copy.record(to -> to.add(audit())).getFirst());
+
+        assertThat(audits.audits.getFirst().created).hasValue(1);
+        assertThat(audits.audits.getFirst().updated).hasValue(2);
+    }
+
+    @Test
+    void fieldsThatBeginWithOneValueGetTheirOwnInATrial() {
+        InMemoryAudits saved = new InMemoryAudits();
+        InMemoryAudits other = new InMemoryAudits();
+
+        carryOver(Audits.class, saved,
+                () -> saved.spans.add(new Span(new long[] {3}, new long[] {4}, new AtomicLong(5), audit())), other);
+
+        assertThat(other.spans.getFirst()).extracting("from", "to").containsExactly(new long[] {3}, new long[] {4});
+        assertThat(other.spans.getFirst().count).hasValue(5);
+        assertThat(other.spans.getFirst().audit.created).hasValue(1);
+    }
+
+    interface Empty {}
+
+    static final class Quota {
+        static final AtomicLong USUAL = new AtomicLong(10);
+
+        final AtomicLong limit;
+
+        /** Because of the comparator, a load keeps the object that the constructor has made. */
+        final Set<String> users = new TreeSet<>(Comparator.comparingInt(String::length));
+
+        Quota() {
+            this(USUAL);
+        }
+
+        Quota(AtomicLong limit) {
+            this.limit = limit;
+        }
+    }
+
+    static final class Limited implements Empty {
+        Quota quota = new Quota();
+    }
+
+    @Test
+    void aLoadLeavesTheSharedDefaultOfAKeptObjectUnchanged() {
+        Limited saved = new Limited();
+        Limited other = new Limited();
+
+        carryOver(Empty.class, saved, () -> saved.quota = new Quota(new AtomicLong(99)), other);
+
+        assertThat(other.quota.limit).hasValue(99);
+        assertThat(Quota.USUAL).hasValue(10);
+    }
+
+    static final class Row {
+        static final List<String> BLANK = Arrays.asList("", "");
+
+        final List<String> cells;
+
+        Row() {
+            cells = BLANK;
+        }
+
+        Row(String cell) {
+            cells = Arrays.asList(cell, cell);
+        }
+    }
+
+    static final class Sheet implements Empty {
+        final List<Row> rows = new ArrayList<>();
+        final List<String> defaults = List.of("a");
+        List<String> current = defaults;
+        final List<String> first = List.of("b");
+        List<String> latest = first;
+    }
+
+    @Test
+    void aSharedDefaultDoesNotTakeThePlaceOfAnEqualList() {
+        Sheet saved = new Sheet();
+        Sheet other = new Sheet();
+
+        carryOver(Empty.class, saved, () -> saved.rows.add(new Row("")), other);
+
+        assertThat(other.rows.getFirst().cells).isEqualTo(Row.BLANK).isNotSameAs(Row.BLANK);
+    }
+
+    /** Fields are stored in the order of their names, so the final one comes last in one pair only. */
+    @Test
+    void aReadOnlyListIsStillSharedAfterALoad() {
+        Sheet other = new Sheet();
+
+        carryOver(Empty.class, new Sheet(), () -> {}, other);
+
+        assertThat(other.current).isSameAs(other.defaults);
+        assertThat(other.latest).isSameAs(other.first);
+        assertThat(setByReflection).doesNotContain("Sheet.first");
+    }
+
+    static final class Crate {
+        static final List<List<String>> OF_DEFAULTS = new CopyOnWriteArrayList<>();
+
+        final String label;
+        final List<String> items = new ArrayList<>();
+
+        Crate() {
+            this("");
+            OF_DEFAULTS.add(items);
+        }
+
+        Crate(String label) {
+            this.label = label;
+        }
+    }
+
+    @Test
+    void aListWhoseElementsWereMovedDoesNotKeepThem() {
+        Crate crate = new Crate("fruit");
+        crate.items.add("pear");
+
+        Crate copy = (Crate) new Detachment(Declarations.NONE).copy(crate);
+
+        assertThat(copy.items).containsExactly("pear");
+        assertThat(Crate.OF_DEFAULTS).isNotEmpty().allMatch(List::isEmpty);
+    }
+
+    static final class Inbox {
+        final List<String> all;
+        final List<String> unread;
+
+        Inbox() {
+            all = new ArrayList<>();
+            unread = all;
+        }
+
+        Inbox(List<String> unread) {
+            this.all = new ArrayList<>();
+            this.unread = unread;
+        }
+    }
+
+    interface Mail {
+        @Command
+        void put(Inbox inbox);
+    }
+
+    static final class InMemoryMail implements Mail {
+        Inbox last = new Inbox();
+
+        @Override
+        public void put(Inbox inbox) {
+            last = inbox;
+        }
+    }
+
+    /** Copies of release 0.3.0 fill the one list twice, and all copies must agree. */
+    @Test
+    void listsThatBeginAsOneAreStillOneInACommand() {
+        InMemoryMail mail = new InMemoryMail();
+        LocalCopy<Mail> copy = new LocalCopy<>(Mail.class, mail);
+
+        copy.apply(copy.record(to -> to.put(new Inbox(List.of("hello")))).getFirst());
+
+        assertThat(mail.last.unread).containsExactly("hello").isSameAs(mail.last.all);
     }
 }

@@ -12,15 +12,19 @@ import com.google.common.primitives.Ints;
 import io.synod.internal.replicate.ObjectMachine;
 import io.synod.internal.state.Declarations;
 import io.synod.internal.state.Detachment;
+import io.synod.internal.state.StateReader;
 import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
+import kotlin.Metadata;
 import kotlin.Pair;
 import kotlin.Unit;
 import kotlin.collections.CollectionsKt;
@@ -33,6 +37,12 @@ import org.junit.jupiter.api.Test;
  * compiler is in the sample {@code tools/system-tests/samples/kotlin}.
  */
 class OtherLibrariesTests {
+
+    /** Holds a {@link Sorted}. */
+    private static final String SORTED_BY_RELEASE_030 =
+            "AwACAAcMU29ydGVkAAYIZG93bgACBRJTb3J0ZWRTZXQAAgAABAAMU3RyaW5nAAAOaW5kZXhlcwAGBQhMaXN0AAIAAAgH"
+                    + "CkluZGV4i8+LyA4CCndvcmRzAAIEdXAACgUGU2V0AAIAAAQAAAAAAAAAAAAAAAAAAQEFAAQBAnoBAmEBAQECBQEJAAQB"
+                    + "AmIBAnkBCQAEAQJhAQJ6";
 
     interface Empty {}
 
@@ -106,7 +116,7 @@ class OtherLibrariesTests {
         Set<String> names = SetsKt.emptySet();
         Map<String, Integer> ranks = new HashMap<>();
         SortedSet<String> sorted = ImmutableSortedSet.of();
-        SortedSet<String> byLength = new ImmutableSortedSet.Builder<>(Comparator.comparing(String::length)).build();
+        SortedSet<String> byLength = new ImmutableSortedSet.Builder<>(Comparator.comparingInt(String::length)).build();
         final Queue<String> latest = EvictingQueue.create(2);
     }
 
@@ -198,5 +208,161 @@ class OtherLibrariesTests {
     void aCollectionThatIsDeclaredByItsOwnClassIsRefusedWithARemedy() {
         assertThatThrownBy(() -> new LocalCopy<>(Empty.class, new Declared()))
                 .hasMessageContainingAll("Declared.tags", "ImmutableList", "declare it by its interface", "List, Set");
+    }
+
+    static class Tagged implements Empty {
+        List<String> tags = CollectionsKt.emptyList();
+    }
+
+    @Version(2)
+    static final class Labelled extends Tagged {
+        List<String> labels = CollectionsKt.emptyList();
+        List<Integer> counts = Ints.asList(1, 2);
+    }
+
+    @Test
+    void aNewFieldDoesNotGetTheElementsOfAnOlderOneThatBeganWithTheSameList() {
+        Tagged saved = new Tagged();
+        LocalCopy<Empty> copy = new LocalCopy<>(Empty.class, saved);
+        saved.tags = new ArrayList<>(List.of("red"));
+        Labelled other = new Labelled();
+        var machine = new ObjectMachine<>(Annotations.copyOf(Empty.class, other), ObjectMachine.Observer.NONE);
+
+        machine.restore(copy.save(), null);
+        other.counts.set(0, 3);
+
+        assertThat(other.tags).containsExactly("red");
+        assertThat(other.labels).isEmpty();
+        assertThat(other.counts).containsExactly(3, 2);
+    }
+
+    @Test
+    void aNewFieldDoesNotGetTheElementsOfAnOlderOneFromFormat2() {
+        Tagged saved = new Tagged();
+        saved.tags = List.of("red");
+        Labelled other = new Labelled();
+        var machine = new ObjectMachine<>(Annotations.copyOf(Empty.class, other), ObjectMachine.Observer.NONE);
+
+        machine.restoreFormer(new StateReader(new LocalCopy<>(Empty.class, saved).saveCanonical()));
+
+        assertThat(other.tags).containsExactly("red");
+        assertThat(other.labels).isEmpty();
+    }
+
+    static final class Colour {
+        final String name;
+
+        Colour(String name) {
+            this.name = name;
+        }
+    }
+
+    abstract static sealed class Bucket {
+        final List<Colour> colours;
+
+        Bucket(List<Colour> colours) {
+            this.colours = colours;
+        }
+    }
+
+    /** This is what Kotlin makes of {@code object Open : Bucket(mutableListOf())}. */
+    @Metadata
+    static final class Open extends Bucket {
+        static final Open INSTANCE = new Open();
+
+        private Open() {
+            super(new ArrayList<>());
+        }
+    }
+
+    @Metadata
+    static final class Closed extends Bucket {
+        static final Closed INSTANCE = new Closed();
+
+        private Closed() {
+            super(CollectionsKt.listOf(new Colour("red"), new Colour("green")));
+        }
+    }
+
+    static final class Buckets implements Empty {
+        final List<Bucket> all = new ArrayList<>();
+    }
+
+    @Test
+    void aKotlinObjectThatInheritsAChangeableValueIsStored() {
+        Buckets saved = new Buckets();
+
+        Buckets other = reloaded(new Buckets(), saved, () -> {
+            Open.INSTANCE.colours.add(new Colour("blue"));
+            saved.all.addAll(List.of(Open.INSTANCE, Closed.INSTANCE));
+        });
+        Open.INSTANCE.colours.clear();
+
+        assertThat(other.all.getFirst().colours).extracting("name").containsExactly("blue");
+        assertThat(other.all.getLast()).isSameAs(Closed.INSTANCE);
+    }
+
+    static final class Index {
+        SortedSet<String> words = ImmutableSortedSet.of("a");
+    }
+
+    static final class Sorted implements Empty {
+        final List<Index> indexes = new ArrayList<>();
+        SortedSet<String> down = ImmutableSortedSet.<String>reverseOrder().build();
+        Set<String> up = ImmutableSortedSet.of();
+    }
+
+    /** Release 0.3.0 took the natural order of Guava and its reverse for comparators of the application. */
+    @Test
+    void sortedSetsOfRelease030AreLoadedAndSavedAgain() {
+        Sorted loaded = new Sorted();
+        LocalCopy<Empty> copy = new LocalCopy<>(Empty.class, loaded);
+        Sorted other = new Sorted();
+
+        copy.restore(Base64.getDecoder().decode(SORTED_BY_RELEASE_030));
+        new LocalCopy<>(Empty.class, other).restore(copy.save());
+
+        assertThat(List.of(loaded, other)).allSatisfy(sorted -> {
+            assertThat(sorted.up).isInstanceOf(SortedSet.class).containsExactly("a", "z");
+            assertThat(sorted.down).containsExactly("z", "a");
+            assertThat(sorted.indexes.getFirst().words).containsExactly("b", "y");
+        });
+    }
+
+    static final class Glossary {
+        SortedSet<String> words = new ImmutableSortedSet.Builder<>(Comparator.comparingInt(String::length))
+                .add("aaa", "z").build();
+    }
+
+    static final class Glossaries implements Empty {
+        final List<Glossary> all = new ArrayList<>();
+    }
+
+    @Test
+    void aReadOnlySetWithAComparatorIsSavedAgainAfterALoad() {
+        Glossaries saved = new Glossaries();
+        LocalCopy<Empty> first = new LocalCopy<>(Empty.class, saved);
+        saved.all.add(new Glossary());
+        LocalCopy<Empty> second = new LocalCopy<>(Empty.class, new Glossaries());
+        Glossaries other = new Glossaries();
+
+        second.restore(first.save());
+        new LocalCopy<>(Empty.class, other).restore(second.save());
+
+        assertThat(other.all.getFirst().words).containsExactly("z", "aaa");
+    }
+
+    static final class Team {
+        Set<String> names = new HashSet<>();
+    }
+
+    @Test
+    void aCopyKeepsAnOrderThatTheInitialValueLacks() {
+        Team team = new Team();
+        team.names = ImmutableSet.of("z", "a", "m");
+
+        Team copy = (Team) new Detachment(Declarations.NONE).copy(team);
+
+        assertThat(copy.names).containsExactly("z", "a", "m");
     }
 }

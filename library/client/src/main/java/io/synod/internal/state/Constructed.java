@@ -52,8 +52,7 @@ final class Constructed {
 
     /** Returns the changeable values that the constructor without arguments gives to all objects of a class. */
     static Set<Object> sharedBy(Class<?> type, List<StateField> fields) {
-        List<Object> models = fields.stream().allMatch(field -> field.codec().stored().isImmutable()) ? List.of()
-                : Instances.modelsOf(type);
+        List<Object> models = modelsOf(type, fields);
         if (models.isEmpty()) {
             return Set.of();
         }
@@ -62,10 +61,30 @@ final class Constructed {
         return shared;
     }
 
+    /** Marks each final field in which the constructor without arguments repeats the changeable value of another. */
+    static void markAliases(Class<?> type, List<StateField> fields) {
+        List<Object> models = modelsOf(type, fields);
+        if (!models.isEmpty()) {
+            Set<Object> seen = identitySet();
+            seen.add(models.getFirst());
+            for (Link link : linksOf(models.getFirst(), fields)) {
+                if (link.field.isFinal() && link.isChangeable() && !seen.add(link.value)) {
+                    link.field.markAsAlias();
+                }
+            }
+        }
+    }
+
+    /** A class of immutable fields has nothing to be filled, so its constructor is not called. */
+    private static List<Object> modelsOf(Class<?> type, List<StateField> fields) {
+        return fields.stream().allMatch(field -> field.codec().stored().isImmutable()) ? List.of()
+                : Instances.modelsOf(type);
+    }
+
     /** Returns whether the constructor without arguments gives an object something that no snapshot has. */
     static boolean givesUnstoredParts(Class<?> type, List<StateField> fields) {
-        return fields.stream().anyMatch(field -> !field.codec().stored().isImmutable()) && Instances.modelsOf(type)
-                .stream().anyMatch(model -> linksOf(model, fields).stream().anyMatch(Link::hasUnstoredParts));
+        return modelsOf(type, fields).stream()
+                .anyMatch(model -> linksOf(model, fields).stream().anyMatch(Link::hasUnstoredParts));
     }
 
     private static Set<Object> changeableIn(Object owner, List<StateField> fields) {

@@ -121,6 +121,8 @@ final class ContainerCodec extends SharedCodec {
             });
         } else {
             ((Collection<Object>) to).addAll((Collection<?>) from);
+            // The reader may hold the source until the load ends.
+            ((Collection<?>) from).clear();
         }
     }
 
@@ -286,7 +288,8 @@ final class ContainerCodec extends SharedCodec {
     private Object unsorted(ContainerForm form, int count, @Nullable Object existing, StateReader in) {
         // A set or a map of another library may have an order without saying so, as those of Guava and Kotlin have.
         boolean mayHaveOrder = !form.isOrdered() && form.kind() == 0 && in.isSnapshot();
-        if (existing != null && form.fits(existing) && !(mayHaveOrder
+        boolean isOrderedCopy = form.isOrdered() && in.references() != null && !in.isSnapshot();
+        if (existing != null && form.fits(existing) && !((mayHaveOrder || isOrderedCopy)
                 && (existing.getClass() == HashMap.class || existing.getClass() == HashSet.class))) {
             return existing;
         }
@@ -302,8 +305,13 @@ final class ContainerCodec extends SharedCodec {
     private Object sorted(ContainerForm form, @Nullable Comparator<?> own, @Nullable Object existing) {
         int sorting = form.sorting();
         Class<?> wanted = form.classFor(type);
-        if (own == null && existing != null && !(existing instanceof StoredOrder) && Sorting.of(existing) == sorting) {
-            return form.fits(existing) ? existing : makeSorted(wanted, sorting, Sorting.comparator(existing));
+        if (own == null && existing != null && !(existing instanceof StoredOrder)) {
+            int present = Sorting.of(existing);
+            // Release 0.3.0 took the natural order of Guava's collections, and its reverse, for the application's.
+            if (present == sorting || sorting == Sorting.OWN && form.kind() == 0 && !isChangeable(existing)
+                    && (present == Sorting.NATURAL || present == Sorting.REVERSE)) {
+                return form.fits(existing) ? existing : makeSorted(wanted, present, Sorting.comparator(existing));
+            }
         }
         if (sorting == Sorting.OWN && (type == Map.class || type == Set.class || type == Collection.class
                 || own != null && (type == SequencedMap.class || type == SequencedSet.class

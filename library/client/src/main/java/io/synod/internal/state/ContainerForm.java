@@ -156,7 +156,10 @@ record ContainerForm(int order, int kind, boolean isUnmodifiable) {
         out.writeByte(ordered ? ORDERED | out.noteSorting(container) : 0);
         if (out.isSnapshot()) {
             Traits traits = TRAITS.get(container.getClass());
-            out.writeByte(traits.kind | (traits.isUnmodifiable ? UNMODIFIABLE : 0));
+            // Fields may begin with one read-only container, which must not become one that a load fills.
+            boolean isUnmodifiable = traits.isUnmodifiable || out.isInitial() && !isChangeable(container)
+                    && !ReadOnlyContainers.isOfFixedSize(container.getClass());
+            out.writeByte(traits.kind | (isUnmodifiable ? UNMODIFIABLE : 0));
         }
         return ordered;
     }

@@ -3,8 +3,6 @@ package io.synod.internal.state;
 import io.synod.protocol.Mixing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;

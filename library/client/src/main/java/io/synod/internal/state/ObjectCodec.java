@@ -2,11 +2,13 @@ package io.synod.internal.state;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,8 +42,10 @@ final class ObjectCodec extends SharedCodec {
     private volatile @Nullable StoringConstructor storingConstructor;
     private volatile boolean isConstructorKnown;
 
-    /** The one instance of a Kotlin object; null for another class. */
-    private @Nullable Object singleton;
+    /** The one instance of a Kotlin object; null for another class, and once the instance is found to have a state. */
+    private volatile @Nullable Object singleton;
+
+    private volatile boolean isSingletonChecked;
 
     private boolean asked;
 
@@ -73,6 +77,37 @@ final class ObjectCodec extends SharedCodec {
         singleton = fields.stream().allMatch(StateField::isFinal) ? KotlinClasses.singletonOf(type) : null;
     }
 
+    /** Returns the instance of a Kotlin object without a state, or null. All codecs must have been resolved. */
+    private @Nullable Object singleton() {
+        if (!isSingletonChecked) {
+            Object instance = singleton;
+            if (instance != null && holdsChangeable(instance)) {
+                singleton = null;
+            }
+            isSingletonChecked = true;
+        }
+        return singleton;
+    }
+
+    private boolean holdsChangeable(Object instance) {
+        AtomicBoolean found = new AtomicBoolean();
+        StateWriter out = StateWriter.forCopy();
+        // Kotlin's listOf returns a list of Arrays.asList. Nothing is known of a type with the application's codec.
+        out.watch((codec, value) -> {
+            if (codec instanceof ObjectCodec object ? !object.fields.stream().allMatch(StateField::isFinal)
+                    : codec instanceof CustomCodec
+                            || codec.isChangeable(value) && value.getClass() != ContainerForm.FIXED_SIZE) {
+                found.set(true);
+            }
+        });
+        try {
+            write(instance, out);
+        } catch (ConcurrentModificationException e) {
+            return true;
+        }
+        return found.get();
+    }
+
     /** Adds a field. One that hides a field of a superclass keeps the name, and the hidden one gets a mark. */
     void add(StateField field) {
         long hiding = fields.stream().filter(other -> other.name().equals(field.name())).count();
@@ -88,11 +123,12 @@ final class ObjectCodec extends SharedCodec {
 
     /**
      * Returns the changeable values that the constructor without arguments gives to all objects, such as static
-     * defaults.
+     * defaults. The first call also marks the fields that are aliases.
      */
     Set<Object> shared() {
         Set<Object> known = shared;
         if (known == null) {
+            Constructed.markAliases(type, fields);
             known = Constructed.sharedBy(type, fields);
             shared = known;
         }
@@ -184,8 +220,9 @@ final class ObjectCodec extends SharedCodec {
         Order order = order(in.references() != null);
         Object fitting =
                 existing != null && (existing.getClass() == type || existing instanceof StandIn) ? existing : null;
-        if (singleton != null && (withConstants || fitting == null && !in.isTrial())) {
-            return readSingleton(singleton, withConstants ? order.constants : List.of(), order.others, at, in);
+        Object instance = singleton();
+        if (instance != null && (withConstants || fitting == null && !in.isTrial())) {
+            return readSingleton(instance, withConstants ? order.constants : List.of(), order.others, at, in);
         }
         if (!withConstants) {
             return readWithoutConstants(order.others, fitting, at, in);
@@ -197,11 +234,11 @@ final class ObjectCodec extends SharedCodec {
             constants[i] = slot.codec.read(in, null);
             same &= slot.field == null || fitting != null && Objects.equals(constants[i], slot.field.get(fitting));
         }
+        in.spare(shared());
         // The constants of an existing object are not changed, because that object may be shared.
         if (same && fitting != null) {
             return readOthers(fitting, order.others, at, in, false);
         }
-        in.spare(shared());
         StoringConstructor constructor = storingConstructor();
         return constructor == null ? readOthers(makeWith(order.constants, constants, in), order.others, at, in, false)
                 : readForConstructor(constructor, order, constants, at, in);
@@ -334,6 +371,11 @@ final class ObjectCodec extends SharedCodec {
             }
             return field.get(owner);
         }
+        // Neither a trial nor a command notes what it has filled. A command still fills other values than scalars
+        // twice, because copies of release 0.3.0 do.
+        if (field.isAlias() && (in.isTrial() || in.references() == null && field.codec() instanceof ScalarCodec)) {
+            return null;
+        }
         // A trial runs beside the live state. It fills only what it could not replace, and what is certainly its own.
         Object held = in.isTrial() && (isOwnerFixed || !field.isFinal()) ? null : field.toFill(owner);
         return held == null || in.spares(held)
@@ -421,7 +463,8 @@ final class ObjectCodec extends SharedCodec {
     @Override
     ObjectCodec bind(StoredType other, Evolution evolution, String where) {
         ObjectCodec bound = new ObjectCodec(type, other, fields);
-        bound.singleton = singleton;
+        bound.singleton = singleton();
+        bound.isSingletonChecked = true;
         evolution.begin(this, bound);
         List<List<String>> names = IntStream.range(0, fields.size())
                 .mapToObj(at -> Stream

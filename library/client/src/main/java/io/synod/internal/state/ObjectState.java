@@ -98,12 +98,16 @@ public final class ObjectState {
     }
 
     private Initial initialOf(StateField field) {
-        StateWriter out = StateWriter.forSnapshot(madeByConstructor, false);
+        StateWriter out = StateWriter.forInitialValues(madeByConstructor);
         // A field may lead back to the object, whose other fields are not meant.
         out.writeByte(StateWriter.PRESENT);
         out.remember(object, 0);
         Set<Object> changeable = Constructed.identitySet();
-        out.collectChangeable(changeable);
+        out.watch((codec, value) -> {
+            if (codec.isChangeable(value)) {
+                changeable.add(value);
+            }
+        });
         field.write(object, field.codec(), out, true);
         return new Initial(Constructed.toFill(object, own.codec, field), out.toByteArray(), changeable);
     }

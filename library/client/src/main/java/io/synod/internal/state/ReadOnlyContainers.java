@@ -51,6 +51,12 @@ final class ReadOnlyContainers {
         }
     }
 
+    /** Returns whether the elements of a list can only be replaced, as those of Guava's {@code Ints.asList}. */
+    static boolean isOfFixedSize(Class<?> type) {
+        return List.class.isAssignableFrom(type) && lacks(type, "add", int.class, Object.class)
+                && !lacks(type, "set", int.class, Object.class);
+    }
+
     private static boolean lacks(Class<?> type, String name, Class<?>... parameters) {
         try {
             return SKELETONS.contains(type.getMethod(name, parameters).getDeclaringClass());

@@ -128,7 +128,8 @@ final class References {
 
     /** Has later references lead to another value, and returns true, unless the value is needed any longer. */
     boolean redirect(int position, Object from, Object to) {
-        if (refilled.get(from) != IdentityTable.ABSENT) {
+        // A read-only container is complete, so it does not miss being filled again.
+        if (refilled.get(from) != IdentityTable.ABSENT && ContainerForm.isChangeable(to)) {
             return false;
         }
         if (!mayBeReferred.test(position)) {

@@ -76,6 +76,8 @@ final class Sorting {
      */
     static Object make(Class<?> type, int sorting, @Nullable Comparator<?> own) {
         Comparator<?> comparator = switch (sorting & ~HEAP) {
+            // In one of the JDK's containers, the natural order of Guava would count as the application's.
+            case NATURAL -> own == null ? null : Comparator.naturalOrder();
             case REVERSE -> Comparator.reverseOrder();
             case IGNORING_CASE -> String.CASE_INSENSITIVE_ORDER;
             default -> own;

@@ -25,6 +25,7 @@ final class StateField {
     private final StateCodec codec;
     private final List<String> formerNames;
     private final boolean isConstant;
+    private volatile boolean isAlias;
     private volatile boolean wasSetAlthoughFinal;
 
     private StateField(Field field, StateCodec codec, List<String> formerNames) {
@@ -111,13 +112,24 @@ final class StateField {
         return Modifier.isFinal(field.getModifiers());
     }
 
+    /** Returns whether a constructor may have put the field's changeable value into another final field too. */
+    boolean isAlias() {
+        return isAlias;
+    }
+
+    void markAsAlias() {
+        isAlias = true;
+    }
+
     /** Returns whether the owner's constructor without arguments puts a new value of the same kind into the field. */
     @SuppressWarnings("ReferenceEquality") // a value that all owners share is never filled
     boolean isMadeWithOwner(Object value) {
         List<Object> models = Instances.modelsOf(field.getDeclaringClass());
         Object made = models.isEmpty() ? null : get(models.getFirst());
-        return made != null && made != get(models.getLast()) && made.getClass() == value.getClass()
-                && Sorting.of(made) == Sorting.of(value);
+        return made != null && made != get(models.getLast()) && Sorting.of(made) == Sorting.of(value)
+                // A read-only container only lends its comparator to the one that is loaded.
+                && (made.getClass() == value.getClass()
+                        || Sorting.of(made) == Sorting.OWN && !codec.isChangeable(made));
     }
 
     /**
@@ -175,7 +187,8 @@ final class StateField {
     }
 
     /**
-     * Gives the field a value that was read. A final field keeps a read-only container with the same elements.
+     * Gives the field a value that was read. A final field keeps a read-only container with the same elements, if all
+     * others who hold the value can be given that container too.
      *
      * @param position what {@link #positionOfNext} has returned
      * @param isOwnerFixed whether the stored owner was made in the same way as this one
@@ -186,9 +199,10 @@ final class StateField {
         Fingerprint print = in.draining();
         boolean stays = held != null && value != null && held != value
                 && (print == null || print.ofDrained(value) == null) && codec.isSameConstant(held, value)
-                // The elements of a list of Arrays.asList can be replaced, so all who hold it must get the same list.
-                && (codec.isChangeable(held) ? in.redirect(position, value, held)
-                        : isOwnerFixed || !codec.isChangeable(value));
+                // The elements of a list of Arrays.asList can be replaced, so it must be the owner's own.
+                && (codec.isChangeable(held) ? !isAlias && !in.spares(held)
+                        : isOwnerFixed || !codec.isChangeable(value))
+                && in.redirect(position, value, held);
         if (!stays) {
             set(owner, value);
         }

@@ -9,11 +9,10 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +68,8 @@ public final class StateWriter {
     private boolean isLenient;
     private Set<Field> madeByConstructor = Set.of();
     private boolean isFirstSnapshot;
-    private @Nullable Set<Object> changeable;
+    private boolean isInitial;
+    private @Nullable BiConsumer<StateCodec, Object> watcher;
 
     /** How many of the levels around the present value are plain objects. */
     private int objectDepth;
@@ -125,9 +125,20 @@ public final class StateWriter {
 
     /** Returns a writer of a new object's state, which notes the fields that hold what only a constructor can make. */
     static StateWriter forFirstSnapshot(Set<Field> madeByConstructor) {
-        StateWriter out = forSnapshot(madeByConstructor, false);
+        StateWriter out = forInitialValues(madeByConstructor);
         out.isFirstSnapshot = true;
         return out;
+    }
+
+    /** Returns a writer of what a new object holds. Only this process reads those bytes. */
+    static StateWriter forInitialValues(Set<Field> madeByConstructor) {
+        StateWriter out = forSnapshot(madeByConstructor, false);
+        out.isInitial = true;
+        return out;
+    }
+
+    boolean isInitial() {
+        return isInitial;
     }
 
     boolean isCanonical() {
@@ -179,15 +190,15 @@ public final class StateWriter {
         return Objects.requireNonNull(referred);
     }
 
-    /** Has the changeable values that are written from now on added to a set. */
-    void collectChangeable(Set<Object> into) {
-        changeable = into;
+    /** Has each value that others may hold too, and that is written from now on, shown to a watcher. */
+    void watch(BiConsumer<StateCodec, Object> next) {
+        watcher = next;
     }
 
     /** Says that a value is written for the first time. */
     void met(StateCodec codec, Object value) {
-        if (changeable != null && codec.isChangeable(value)) {
-            changeable.add(value);
+        if (watcher != null) {
+            watcher.accept(codec, value);
         }
     }
 

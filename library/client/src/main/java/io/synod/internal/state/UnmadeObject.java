@@ -1,5 +1,6 @@
 package io.synod.internal.state;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,8 @@ final class UnmadeObject {
         Object held = field.isFinal() ? field.get(object) : null;
         if (held != null && value != null && held != value && isOfStoringConstructor && constructor.makesOwn(field)
                 && !in.spares(value) && field.codec().canMove(value, held)
+                // A command has no references, but may have filled one container of the defaults for two fields.
+                && (in.references() != null || Arrays.stream(values).filter(other -> other == value).count() == 1)
                 && in.redirect(positions[index], value, held)) {
             field.codec().move(value, held);
         } else {
