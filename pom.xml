@@ -103,6 +103,8 @@
     <synod.phase.bill-of-materials>none</synod.phase.bill-of-materials>
     <synod.phase.documentation>none</synod.phase.documentation>
     <synod.phase.lint>pre-integration-test</synod.phase.lint>
+    <!-- Unit tests with this tag take many seconds, so only the long tier runs them. -->
+    <synod.test.left-out>long</synod.test.left-out>
     <synod.test.forks>1</synod.test.forks>
     <!-- The unit tests of most modules end before C2 would pay, and it would take the processor from the module beside them. -->
     <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
@@ -353,6 +355,7 @@
           <configuration>
             <forkCount>${synod.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
+            <excludedGroups>${synod.test.left-out}</excludedGroups>
             <useModulePath>false</useModulePath>
             <argLine>${synod.test.jvm-args} ${synod.test.jit-args}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -690,6 +693,7 @@
       </modules>
       <properties>
         <synod.jar.excludes>nothing</synod.jar.excludes>
+        <synod.test.left-out>nothing</synod.test.left-out>
         <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
         <synod.phase.documentation>verify</synod.phase.documentation>
       </properties>

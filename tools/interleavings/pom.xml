@@ -19,8 +19,6 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- How many interleavings of each scenario are tried. -->
     <synod.interleavings>20</synod.interleavings>
-    <!-- Scenarios with this tag take seconds even for a few interleavings, so only the long tier runs them. -->
-    <synod.interleavings.left-out>long</synod.interleavings.left-out>
   </properties>
 
   <dependencies>
@@ -57,7 +55,6 @@
         <configuration>
           <!-- Lincheck reads the fields of shared objects, and those of the JDK's comparators only by reflection. -->
           <argLine>${synod.test.jvm-args} ${synod.test.jit-args} --add-opens=java.base/java.util=ALL-UNNAMED</argLine>
-          <excludedGroups>${synod.interleavings.left-out}</excludedGroups>
           <systemPropertyVariables>
             <synod.interleavings>${synod.interleavings}</synod.interleavings>
             <!-- Lincheck warns of each lambda and record whose fields it cannot name in a trace. -->
@@ -73,7 +70,6 @@
       <id>long</id>
       <properties>
         <synod.interleavings>1000</synod.interleavings>
-        <synod.interleavings.left-out>nothing</synod.interleavings.left-out>
         <synod.test.jit-args>${synod.test.little-inlining}</synod.test.jit-args>
       </properties>
     </profile>

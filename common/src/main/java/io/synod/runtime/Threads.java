@@ -1,7 +1,5 @@
 package io.synod.runtime;
 
-import java.util.Collection;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Waits for threads that were told to end, so that no thread is left running after an application has closed a node.
@@ -31,14 +29,26 @@ public final class Threads {
         }
     }
 
-    /** Waits for threads to end, and stops waiting after about a second, however many of them are stuck. */
-    public static void awaitEndOfAll(Collection<Thread> threads) {
-        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(END_MILLIS_MAX);
-        for (Thread thread : threads) {
-            if (System.nanoTime() - endNanos < 0) {
-                awaitEnd(thread);
+    /** Undoes {@link #interruptAtShutdown}. */
+    public interface Interruption extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /**
+     * Has the calling thread interrupted if the process is told to end. A thread that waits during a start needs this,
+     * because Spring waits for the starting thread at shutdown.
+     */
+    public static Interruption interruptAtShutdown() {
+        Thread hook = new Thread(Thread.currentThread()::interrupt, "end the wait");
+        Runtime.getRuntime().addShutdownHook(hook);
+        return () -> {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException e) {
+                // The process is already ending, so the hook need not be removed.
             }
-        }
+        };
     }
 
     /**

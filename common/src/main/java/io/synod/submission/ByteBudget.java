@@ -1,8 +1,7 @@
 package io.synod.submission;
 
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +16,11 @@ public final class ByteBudget {
     private final AtomicLong taken = new AtomicLong();
 
     /**
-     * Threads wait for this future; null if none waits. A lock would let a virtual thread that has no carrier hold up
-     * the event loop, which gives the bytes back.
+     * Threads wait for this phaser's only arrival; null if none waits. A lock would let a virtual thread that has no
+     * carrier hold up the event loop, which gives the bytes back. A future would run a waiting pool thread's other
+     * tasks on its stack, where they would wait too.
      */
-    private final AtomicReference<@Nullable CompletableFuture<Boolean>> given = new AtomicReference<>();
+    private final AtomicReference<@Nullable Phaser> given = new AtomicReference<>();
     private volatile boolean closed;
 
     public ByteBudget(long bytesMax) {
@@ -60,15 +60,11 @@ public final class ByteBudget {
     }
 
     private void awaitGiven() throws InterruptedException {
-        CompletableFuture<Boolean> own = new CompletableFuture<>();
-        CompletableFuture<Boolean> shared = Objects.requireNonNullElse(given.compareAndExchange(null, own), own);
-        // The future is published before this check, so a thread that gives bytes back after the check finds it.
+        Phaser own = new Phaser(1);
+        Phaser shared = Objects.requireNonNullElse(given.compareAndExchange(null, own), own);
+        // The phaser is published before this check, so a thread that gives bytes back after the check finds it.
         if (isUsedUp() && !closed) {
-            try {
-                var unused = shared.get();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("nothing fails this future", e);
-            }
+            shared.awaitAdvanceInterruptibly(0);
         }
     }
 
@@ -96,9 +92,9 @@ public final class ByteBudget {
     }
 
     private void wakeAll() {
-        CompletableFuture<Boolean> awaited = given.getAndSet(null);
+        Phaser awaited = given.getAndSet(null);
         if (awaited != null) {
-            awaited.complete(true);
+            awaited.arrive();
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.synod.submission;
 
-import io.synod.runtime.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

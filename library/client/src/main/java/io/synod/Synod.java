@@ -12,7 +12,7 @@ import io.synod.internal.read.LocalLog;
 import io.synod.internal.replicate.Copies;
 import io.synod.internal.replicate.ObjectCopy;
 import io.synod.runtime.Threads;
-import io.synod.runtime.Workers;
+import io.synod.submission.Workers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

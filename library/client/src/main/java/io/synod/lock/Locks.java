@@ -12,7 +12,7 @@ import io.synod.lock.internal.LocksInMemory;
 import io.synod.lock.internal.Silences;
 import io.synod.lock.internal.Tenure;
 import io.synod.runtime.PeriodicTask;
-import io.synod.runtime.Workers;
+import io.synod.submission.Workers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.security.SecureRandom;
@@ -63,6 +63,8 @@ public final class Locks implements AutoCloseable {
 
     /** Releases the locks that were granted to callers who no longer wait. Sending a release may block. */
     private final Workers releasing = new Workers("synod-release", 1);
+
+    private volatile boolean isEnded;
 
     /**
      * Opens a set of locks for use in this process.
@@ -144,6 +146,11 @@ public final class Locks implements AutoCloseable {
             }
             Lease acquired = new Lease(this, key, granted.fence(), granted.tenure(), renewed);
             held.add(acquired);
+            if (isEnded) {
+                // Nothing would renew this lease.
+                acquired.close();
+                throw closed();
+            }
             return acquired;
         } catch (InterruptedException | RuntimeException e) {
             boolean interrupted = Thread.interrupted();
@@ -251,8 +258,12 @@ public final class Locks implements AutoCloseable {
         } catch (TimeoutException ignored) {
             return 0;
         } catch (ExecutionException ignored) {
-            throw new RefusedException(RefusedException.Reason.CLOSED, "these Locks or their Synod were closed");
+            throw closed();
         }
+    }
+
+    private static RefusedException closed() {
+        return new RefusedException(RefusedException.Reason.CLOSED, "these Locks or their Synod were closed");
     }
 
     private void renewAll() {
@@ -290,6 +301,7 @@ public final class Locks implements AutoCloseable {
 
     /** Stops the renewals, and fails the calls that wait for a lock. */
     private void end() {
+        isEnded = true;
         renewals.close();
         waiting.values().forEach(turn -> turn.completeExceptionally(new IllegalStateException("closed")));
         releasing.endThreads();

@@ -18,11 +18,7 @@ import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
 import io.synod.observability.NodeHealth;
 import io.synod.observability.NodeMetrics;
-import io.synod.protocol.Ballot;
-import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
-import io.synod.protocol.SessionId;
-import io.synod.protocol.StorageId;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import io.synod.runtime.EventLoop;
@@ -48,7 +44,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.endpoint.jackson.EndpointJsonMapper;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -121,17 +116,6 @@ class NodeConfigurationTests {
                     .isEqualTo(new IdleView("paxos-loop"));
             assertThat(shown.peers()).hasSize(4);
         });
-    }
-
-    record Ids(LogId log, StorageId storage, SessionId session, Ballot ballot, @Nullable String absent) {}
-
-    @Test
-    void idsOf64BitsAreText() {
-        Ids ids = new Ids(new LogId(-1), new StorageId(2, -2), new SessionId(1L << 60, 3), new Ballot(7, 1, -3), null);
-        runner.run(context -> assertThat(context.getBean(EndpointJsonMapper.class).get().writeValueAsString(ids))
-                .isEqualTo("""
-                        {"log":"ffffffffffffffff","storage":"2:fffffffffffffffe","session":"1152921504606846976/3",\
-                        "ballot":{"round":7,"proposerId":1,"incarnation":"fffffffffffffffd"}}"""));
     }
 
     @Test

@@ -42,14 +42,15 @@ final class NativeCode {
      * Loads the library, unless it is loaded.
      *
      * @param data a data directory that may take the library; null if there is none
-     * @throws IOException if the library cannot be unpacked, for example because the disk is full
+     * @throws IOException if the library cannot be unpacked into the data directory, for example because the disk is
+     *     full
      * @throws StoreUnusableException if the library cannot be loaded, or if its version is too old
      */
     static void load(@Nullable Path data) throws IOException {
         LOADING.lock();
         try {
             if (!isLoaded) {
-                loadFromOneOf(places(data));
+                loadFromOneOf(places(data), data);
                 EngineVersion.running().requireSupported();
                 isLoaded = true;
             }
@@ -72,7 +73,7 @@ final class NativeCode {
         return places;
     }
 
-    private static void loadFromOneOf(List<Path> places) throws IOException {
+    private static void loadFromOneOf(List<Path> places, @Nullable Path data) throws IOException {
         List<String> failures = new ArrayList<>();
         Throwable last = null;
         for (Path place : places) {
@@ -84,6 +85,12 @@ final class NativeCode {
             try {
                 loadFrom(place);
                 return;
+            } catch (IOException e) {
+                // A node waits for room on its own disk. A failure of any other disk says nothing about its store.
+                if (place.equals(data)) {
+                    throw e;
+                }
+                failures.add("in " + place + " (" + e + ")");
             } catch (LinkageError | RuntimeException e) {
                 failures.add("in " + place + " (" + (e.getCause() == null ? e : e.getCause()) + ")");
                 last = e;
@@ -134,6 +141,9 @@ final class NativeCode {
     static String remedy(String failures) {
         if (failures.contains("libstdc++") || failures.contains("libgcc_s")) {
             return "install the runtime of C++: 'apk add libstdc++' on Alpine, 'apt-get install libstdc++6' on Debian";
+        }
+        if (failures.contains("No space left") || failures.contains("not enough space")) {
+            return "make room there, or name another directory in the environment variable " + VARIABLE;
         }
         if (failures.contains("dependent libraries")) {
             return "install Microsoft's Visual C++ Redistributable";

@@ -2,6 +2,7 @@ package io.synod.storage;
 
 import io.synod.logging.Logger;
 import io.synod.runtime.StoreUnusableException;
+import io.synod.runtime.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -78,9 +79,7 @@ public final class StoreOpening {
     }
 
     private static void await(Path path, FreeSpace space, StoreUnusableException failure) {
-        // In a service, Spring would wait for the starting thread at shutdown, so a hook interrupts that thread.
-        Thread ending = new Thread(Thread.currentThread()::interrupt, "end the wait for room");
-        Runtime.getRuntime().addShutdownHook(ending);
+        Threads.Interruption atShutdown = Threads.interruptAtShutdown();
         try {
             awaitRoom(path, space, failure);
         } catch (IOException e) {
@@ -92,15 +91,7 @@ public final class StoreOpening {
                             + "; the store is unchanged",
                     e);
         } finally {
-            remove(ending);
-        }
-    }
-
-    private static void remove(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // The process is already ending, so the hook need not be removed.
+            atShutdown.close();
         }
     }
 

@@ -21,6 +21,7 @@ class NativeCodeTests {
             "librocksdbjni-linux64-musl.so was not found inside JAR, and there is no fallback. | without a classifier",
             "java.lang.ClassNotFoundException: org.rocksdb.NativeLibraryLoader | org.rocksdb:rocksdbjni",
             "librocksdbjni-linux64.so: failed to map segment from shared object | noexec",
+            "java.io.IOException: No space left on device | make room",
     })
     void eachFailureHasItsRemedy(String failure, String remedy) {
         assertThat(NativeCode.remedy(failure)).contains(remedy);

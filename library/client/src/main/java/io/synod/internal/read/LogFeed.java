@@ -1,7 +1,6 @@
 package io.synod.internal.read;
 
 import io.synod.internal.Failure;
-import io.synod.learner.Run;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;

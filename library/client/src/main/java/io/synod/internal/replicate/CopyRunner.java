@@ -1,13 +1,9 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.Learners;
-import io.synod.internal.read.LocalLog;
 import io.synod.internal.state.Spool;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
-import io.synod.runtime.Threads;
-import io.synod.submission.ValueOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -17,14 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.synod.internal.replicate;
 
-import io.synod.runtime.Threads;
+import io.synod.submission.Workers;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -120,12 +120,6 @@ public final class CopyThreads implements AutoCloseable {
         synchronized (this) {
             LockSupport.unpark(clock);
         }
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-        for (Thread thread : started) {
-            // Many threads may be stuck in the application's code.
-            if (System.nanoTime() - endNanos < 0) {
-                Threads.awaitEnd(thread);
-            }
-        }
+        Workers.awaitEndOfAll(started);
     }
 }

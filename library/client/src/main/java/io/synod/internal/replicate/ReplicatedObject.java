@@ -4,8 +4,6 @@ import io.synod.client.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.ValueGroup;
-import io.synod.internal.read.Learners;
-import io.synod.internal.read.LocalLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.submission.CallBatcher;

@@ -12,8 +12,6 @@ import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
 import io.synod.protocol.LogId;
 import io.synod.submission.StreamCalls;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;

@@ -10,6 +10,7 @@ import io.synod.cluster.ClusterAddresses;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PropertyValues;
 import io.synod.logging.Logger;
+import io.synod.runtime.Threads;
 import io.synod.udp.NameResolver;
 import io.synod.udp.PeerAddress;
 import java.net.InetAddress;
@@ -72,6 +73,15 @@ final class OwnAddress {
 
     /** An orchestrator often publishes the name of a container only after the container has started. */
     private InetAddress await(String host) {
+        Threads.Interruption atShutdown = Threads.interruptAtShutdown();
+        try {
+            return lookUpUntilKnown(host);
+        } finally {
+            atShutdown.close();
+        }
+    }
+
+    private InetAddress lookUpUntilKnown(String host) {
         long warningDueNanos = System.nanoTime();
         while (true) {
             try {

@@ -15,6 +15,7 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Files;
@@ -55,8 +56,8 @@ public final class CheckpointStore {
     private final Supplier<LogId> logId;
     private final LongSupplier room;
     private final LongSupplier wallMillis;
-    /** Numbers the files of checkpoints that are being written. */
-    private final AtomicLong forming = new AtomicLong();
+    /** Numbers the files of checkpoints that are being written, apart from those of an earlier node in this process. */
+    private final AtomicLong forming = new AtomicLong(System.nanoTime());
     private volatile CheckpointCatalog<Checkpoint> catalog;
     private volatile LongSupplier delivered = () -> Long.MAX_VALUE;
 
@@ -114,6 +115,7 @@ public final class CheckpointStore {
      * @throws IOException if the checkpoint cannot be read or written
      */
     public Checkpoint put(String name, LearnerSnapshot state, InputStream application) throws IOException {
+        requireNoInterrupt();
         requireKept(name, state.instance());
         Path file = directory.resolve("forming-" + forming.incrementAndGet());
         try {
@@ -191,6 +193,7 @@ public final class CheckpointStore {
         long bytes = 0;
         long fits = 0;
         for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
+            requireNoInterrupt();
             if (bytes + read > fits) {
                 requireRoom(ROOM_BYTES);
                 fits = bytes + ROOM_BYTES;
@@ -199,6 +202,13 @@ public final class CheckpointStore {
             bytes += read;
         }
         return bytes;
+    }
+
+    /** A read from a socket outlasts an interrupt, and by then another node may have opened this directory. */
+    private static void requireNoInterrupt() throws InterruptedIOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("the checkpoint is not stored, because its thread was interrupted");
+        }
     }
 
     private void requireRoom(long bytes) throws CheckpointRefusedException {

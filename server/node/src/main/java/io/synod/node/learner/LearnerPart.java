@@ -112,7 +112,7 @@ public final class LearnerPart implements RolePart {
         if (fetcher != null) {
             role.checkpointsSettled(0);
         }
-        this.objects = new ObjectKeeper(log, store, checkpoints, fetcher);
+        this.objects = new ObjectKeeper(log, store, checkpoints, fetcher, description.buffers());
         store.attach(new LearnerStoreReports(role, loop, checkpoints, objects, core.identity().secureRandom()));
         this.readPoints = new ReadPoints(role, loop, log);
         this.index = new StreamIndex(log,

@@ -33,11 +33,13 @@ final class ObjectKeeper implements AutoCloseable {
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final @Nullable CheckpointFetcher fetcher;
+    private final long bytesMax;
     private @Nullable Thread thread;
     private volatile boolean closed;
 
     /** @param fetcher takes checkpoints from the other learners; null if this learner calls none */
-    ObjectKeeper(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, @Nullable CheckpointFetcher fetcher) {
+    ObjectKeeper(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, @Nullable CheckpointFetcher fetcher, BufferSizes buffers) {
+        this.bytesMax = buffers.of(ObjectTails.BYTES_MAX);
         this.fetcher = fetcher;
         this.log = log;
         this.store = store;
@@ -99,7 +101,6 @@ final class ObjectKeeper implements AutoCloseable {
 
     private void append(List<ObjectBase> bases, long last) throws IOException {
         ObjectTails tails = new ObjectTails(bases);
-        long bytesMax = BufferSizes.ofThisHeap().of(ObjectTails.BYTES_MAX);
         while (tails.last() < last && !tails.isFull(bytesMax)) {
             if (closed) {
                 return;

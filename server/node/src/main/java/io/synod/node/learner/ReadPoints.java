@@ -8,7 +8,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.LoopUnavailableException;
-import io.synod.runtime.Workers;
+import io.synod.submission.Workers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;

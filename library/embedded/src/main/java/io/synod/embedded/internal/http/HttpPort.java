@@ -17,7 +17,7 @@ import io.synod.node.reading.Subscribers;
 import io.synod.node.report.NodeReport;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.PeriodicTask;
-import io.synod.runtime.Threads;
+import io.synod.submission.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -176,6 +176,6 @@ public final class HttpPort implements AutoCloseable {
             connection.abort();
             thread.interrupt();
         });
-        Threads.awaitEndOfAll(connections.values());
+        Workers.awaitEndOfAll(connections.values());
     }
 }

@@ -1,4 +1,4 @@
-package io.synod.runtime;
+package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,9 @@
-package io.synod.runtime;
+package io.synod.submission;
 
+import io.synod.runtime.Threads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +96,16 @@ public final class Workers implements Executor {
             dismissed.addAll(ending);
             notifyAll();
         }
-        Threads.awaitEndOfAll(ending);
+        awaitEndOfAll(ending);
+    }
+
+    /** Waits for threads to end, and stops waiting after about a second, however many of them are stuck. */
+    public static void awaitEndOfAll(Collection<Thread> threads) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        for (Thread thread : threads) {
+            if (System.nanoTime() - endNanos < 0) {
+                Threads.awaitEnd(thread);
+            }
+        }
     }
 }
