@@ -1,6 +1,5 @@
 package io.synod.runtime;
 
-
 /**
  * Waits for threads that were told to end, so that no thread is left running after an application has closed a node.
  */

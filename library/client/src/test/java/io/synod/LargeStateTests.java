@@ -15,25 +15,35 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A state of several megabytes is checked piece by piece, whatever its shape. */
 class LargeStateTests {
 
-    private static int made;
-    private static boolean changesWhatItIsGiven;
-    private static WeakReference<Object> firstMade = new WeakReference<>(null);
-    private static boolean wasFirstDropped;
+    /** Watches the notes that are made. */
+    private static final class Maker {
+        int made;
+        boolean changesWhatItIsGiven;
+        WeakReference<Object> first = new WeakReference<>(null);
+        boolean wasFirstDropped;
+
+        String take(long id, String text, byte[] bytes) {
+            if (++made == 1) {
+                first = new WeakReference<>(bytes);
+            } else if (made == 1_000) {
+                System.gc();
+                wasFirstDropped = first.get() == null;
+            }
+            return changesWhatItIsGiven && id == 1_500 ? text + "!" : text;
+        }
+    }
+
+    private static final ThreadLocal<Maker> MAKER = ThreadLocal.withInitial(Maker::new);
 
     record Note(long id, String text, byte[] bytes) {
         Note {
-            text = changesWhatItIsGiven && id == 1_500 ? text + "!" : text;
-            if (++made == 1) {
-                firstMade = new WeakReference<>(bytes);
-            } else if (made == 1_000) {
-                System.gc();
-                wasFirstDropped = firstMade.get() == null;
-            }
+            text = MAKER.get().take(id, text, bytes);
         }
     }
 
@@ -105,25 +115,25 @@ class LargeStateTests {
     private final Everything state = new Everything();
     private final MachineRig<Shop> rig = new MachineRig<>(Shop.class, state);
 
-    LargeStateTests() {
-        changesWhatItIsGiven = false;
+    @BeforeEach
+    void fill() {
+        MAKER.remove();
         rig.command(1, Shop::fill);
-        made = 0;
-        wasFirstDropped = false;
+        MAKER.remove();
     }
 
     @Test
     void theCheckReadsEachValueOnceAndDoesNotKeepIt() {
         rig.machine().save().check().run();
 
-        assertThat(made).isEqualTo(state.notes.size());
-        assertThat(wasFirstDropped).isTrue();
+        assertThat(MAKER.get().made).isEqualTo(state.notes.size());
+        assertThat(MAKER.get().wasFirstDropped).isTrue();
     }
 
     @Test
     void theCheckStillFindsOneValueThatDoesNotComeBack() {
         ObjectMachine.Saved saved = rig.machine().save();
-        changesWhatItIsGiven = true;
+        MAKER.get().changesWhatItIsGiven = true;
 
         assertThatThrownBy(saved.check()::run).hasMessageContaining("does not come back");
     }

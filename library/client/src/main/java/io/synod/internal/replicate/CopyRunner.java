@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -51,7 +50,7 @@ final class CopyRunner {
     private volatile long restsUntilNanos = System.nanoTime();
 
     /** Holds the tasks for snapshots that have not ended. */
-    private final Set<Future<?>> background = ConcurrentHashMap.newKeySet();
+    private final Set<FutureTask<?>> background = ConcurrentHashMap.newKeySet();
 
     /** Makes a runner that is not started. The first parameters are those of {@link CopyMachine}. */
     CopyRunner(String name, long caller, ObjectCopy<?> copy, CopyHost host) {

@@ -75,9 +75,9 @@ public final class SnapshotStore {
         /** Returns the last instance that the copy need not read; 0 for none. */
         public long through() {
             if (snapshot != null) {
-                boolean isUnchanged = history != null && history.changedAt() <= snapshot.instance()
-                        && history.instance() - snapshot.instance() > READ_ANYWAY;
-                return isUnchanged ? history.instance() : snapshot.instance();
+                return history != null && history.changedAt() <= snapshot.instance()
+                        && history.instance() - snapshot.instance() > READ_ANYWAY ? history.instance()
+                                : snapshot.instance();
             }
             if (history == null) {
                 return 0;

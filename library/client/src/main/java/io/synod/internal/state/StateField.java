@@ -127,7 +127,7 @@ final class StateField {
         List<Object> models = Instances.modelsOf(field.getDeclaringClass());
         Object made = models.isEmpty() ? null : get(models.getFirst());
         return made != null && made != get(models.getLast()) && Sorting.of(made) == Sorting.of(value)
-                // A read-only container only lends its comparator to the one that is loaded.
+        // A read-only container only lends its comparator to the one that is loaded.
                 && (made.getClass() == value.getClass()
                         || Sorting.of(made) == Sorting.OWN && !codec.isChangeable(made));
     }

@@ -38,7 +38,8 @@ final class ObjectKeeper implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param fetcher takes checkpoints from the other learners; null if this learner calls none */
-    ObjectKeeper(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, @Nullable CheckpointFetcher fetcher, BufferSizes buffers) {
+    ObjectKeeper(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, @Nullable CheckpointFetcher fetcher,
+            BufferSizes buffers) {
         this.bytesMax = buffers.of(ObjectTails.BYTES_MAX);
         this.fetcher = fetcher;
         this.log = log;
