@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.Codec;
 import io.synod.Command;
 import io.synod.LogReader;
+import io.synod.Replicated;
 import io.synod.UnknownOutcomeException;
+import io.synod.Version;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,7 +35,7 @@ class ObjectsIT {
         int run(boolean isPoison);
     }
 
-    static final class InMemory implements Job {
+    static class InMemory implements Job {
         private int runs;
 
         @Override
@@ -42,6 +46,9 @@ class ObjectsIT {
             return ++runs;
         }
     }
+
+    @Version(value = 2, automatic = false)
+    static final class Newer extends InMemory {}
 
     @TempDir
     private static Path directory;
@@ -102,6 +109,53 @@ class ObjectsIT {
                     synod.stoppedCopies().getLast().replaceAll(".*skip 'poisoned' ([\\d:]+),.*", "$1")).requireOk();
 
             assertThat(synod.replicate("poisoned", Job.class, new InMemory()).call().run(false)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aVersionIsActivatedOnceTheProcessThatPreventsItHasGone() {
+        assertThat(objects("activate").exit()).isEqualTo(2);
+        try (var synod = connect()) {
+            Replicated<Job> older = synod.replicate("versions", Job.class, new InMemory());
+            older.call().run(false);
+            assertThat(objects("activate", "versions").out()).contains("version 1 of 'versions' was active already");
+            Replicated<Job> newer = synod.replicate("versions", Job.class, new Newer());
+            assertThat(newer.activeVersion()).isOne();
+
+            Synod.Result prevented = objects("activate", "versions");
+            assertThat(prevented.exit()).isNotZero();
+            assertThat(prevented.err()).contains("older version", "process " + ProcessHandle.current().pid() + " on ");
+            older.close();
+
+            assertThat(objects("activate", "versions").out()).contains("version 2 of 'versions' is active now");
+            assertThat(newer.activeVersion()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aLogFromBeforeLevel4TakesNewObjectsAfterOneConfirmation(@TempDir Path other) {
+        Synod commands = new Synod(other,
+                Map.of("SYNOD_JAVA_OPTS", "-Dpaxos.cluster.forming-level=3 -Dpaxos.learner.retention.bytes=20MB"));
+        try (ProcessCluster old = ProcessCluster.up(commands, "--replicas", "1");
+                var synod = io.synod.Synod.connect(commands.data().resolve("cluster.properties"))) {
+            try (Replicated<Job> kept = synod.replicate("kept", Job.class, new InMemory())) {
+                kept.call().run(false);
+                var _ = kept.snapshot();
+            }
+            assertThat(commands.run("objects", "confirm", "--yes").err()).contains("synod upgrade");
+            commands.run("upgrade").requireOk();
+            while (Http.get(old.httpPort("replica-0"), "/api/values?limit=1").json().path("firstInstance").asLong() == 1) {
+                IntStream.range(0, 100).mapToObj(_ -> synod.log(Codec.BYTES).append(new byte[100_000])).toList()
+                        .forEach(CompletableFuture::join);
+            }
+            assertThatThrownBy(() -> synod.replicate("new", Job.class, new InMemory()).call().run(false))
+                    .hasMessageContaining("synod objects confirm --yes");
+            assertThat(commands.run("objects", "confirm").exit()).isEqualTo(2);
+
+            commands.run("objects", "confirm", "--yes").requireOk();
+
+            assertThat(synod.replicate("new", Job.class, new InMemory()).call().run(false)).isOne();
+            assertThat(synod.replicate("kept", Job.class, new InMemory()).call().run(false)).isEqualTo(2);
         }
     }
 
