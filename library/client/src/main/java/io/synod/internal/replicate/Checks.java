@@ -237,7 +237,8 @@ final class Checks {
 
     /** Asks for a check if one is due. */
     void askIfDue(long nowNanos) {
-        if (isAsked && nowNanos - askedNanos < LOST_NANOS) {
+        // Ticks go on while a check walks through the state, and its snapshot counts as due until that walk is over.
+        if (isDue || isAsked && nowNanos - askedNanos < LOST_NANOS) {
             return;
         }
         schedule.lookIfOwed(nowNanos);
@@ -255,7 +256,7 @@ final class Checks {
         if (isClosing || !machine.isLarge() || !parts.agreement().hasOthers()) {
             return true;
         }
-        SnapshotTurns.Step step = turns.next(nowNanos);
+        SnapshotTurns.Step step = turns.next(schedule.mayOtherBeBusy(nowNanos), nowNanos);
         if (step == SnapshotTurns.Step.OFFER) {
             parts.submit(new Notice.SnapshotOffer());
         }

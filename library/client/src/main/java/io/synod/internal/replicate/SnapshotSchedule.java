@@ -137,9 +137,14 @@ final class SnapshotSchedule {
         }
     }
 
+    /** Returns whether another copy may still be working on a large snapshot. */
+    boolean mayOtherBeBusy(long nowNanos) {
+        return nowNanos - otherUntilNanos < 0;
+    }
+
     /** Asks learners whether they have the snapshot that was left to another copy, once that copy has had its time. */
     void lookIfOwed(long nowNanos) {
-        if (owedAt != 0 && state == State.IDLE && nowNanos - otherUntilNanos >= 0) {
+        if (owedAt != 0 && state == State.IDLE && !mayOtherBeBusy(nowNanos)) {
             state = State.LOOKING;
             pendingInstance = owedAt;
             pendingOwed = true;
@@ -211,7 +216,7 @@ final class SnapshotSchedule {
         }
         completedNanos = nowNanos;
         boolean hasGrown = changedAt > instance && (last - instance >= share * INSTANCES || bytes >= share * BYTES);
-        return nowNanos - pausedUntilNanos >= 0 && nowNanos - otherUntilNanos >= 0
+        return nowNanos - pausedUntilNanos >= 0 && !mayOtherBeBusy(nowNanos)
                 && (hasGrown || nowNanos - lookNanos >= 0);
     }
 

@@ -66,7 +66,8 @@ final class SnapshotTurns {
         isOffered = true;
     }
 
-    Step next(long nowNanos) {
+    /** @param mayOtherBeBusy whether a copy may be slow to take the offer, because it has just taken a snapshot */
+    Step next(boolean mayOtherBeBusy, long nowNanos) {
         if (!isCalled()) {
             return Step.TAKE;
         }
@@ -79,7 +80,7 @@ final class SnapshotTurns {
             isOffered = true;
             return Step.OFFER;
         }
-        return nowNanos - untilNanos >= 0 ? Step.TAKE : Step.WAIT;
+        return nowNanos - untilNanos >= 0 && !mayOtherBeBusy ? Step.TAKE : Step.WAIT;
     }
 
     /** Says that some copy takes a snapshot now. */

@@ -64,6 +64,7 @@ class LargeCopiesTests {
     private final List<Copy<Table>> all = new ArrayList<>();
 
     LargeCopiesTests() {
+        copies.ticksDuringWalks = true;
         // The first counter takes the reads of rows that a snapshot has given.
         READS.set(new ArrayList<>(List.of(new AtomicInteger())));
     }

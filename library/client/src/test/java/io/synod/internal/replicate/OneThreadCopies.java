@@ -37,6 +37,9 @@ final class OneThreadCopies {
     /** Notices are lost while this is true. */
     boolean losesNotices;
 
+    /** While this is true, a tick comes whenever a copy walks through its state, as it may on another thread. */
+    boolean ticksDuringWalks;
+
     /** Notices wait in {@link #backlog} while this is true. */
     boolean delaysNotices;
 
@@ -59,8 +62,15 @@ final class OneThreadCopies {
             object = new MachineRig<>(type, state).machine().copy();
             machine = new CopyMachine(NAME, caller, "process " + caller, object, DEADLINE_NANOS, () -> nanos,
                     new SplittableRandom(caller),
-                    StateAccess.DIRECT);
+                    this::runOnState);
             step = machine.start();
+        }
+
+        private void runOnState(boolean changes, Runnable code) {
+            if (ticksDuringWalks && !changes) {
+                machine.tick();
+            }
+            code.run();
         }
 
         void command(Consumer<T> call) {
