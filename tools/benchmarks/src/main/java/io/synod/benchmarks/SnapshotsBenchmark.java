@@ -65,6 +65,8 @@ final class SnapshotsBenchmark extends TestbedBenchmark {
                 + " snapshot, ms |\n|---|---|---|---|");
         measure(members, 2);
         measure(members, 3);
+        Thread.sleep(SETTLING);
+        measure(members, 0);
         System.out.println();
         long loadMillis = tellAll(members, "upgrade");
         System.out.printf(Locale.ROOT,

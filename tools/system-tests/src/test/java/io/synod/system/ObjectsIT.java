@@ -144,7 +144,7 @@ class ObjectsIT {
             }
             assertThat(commands.run("objects", "confirm", "--yes").err()).contains("synod upgrade");
             commands.run("upgrade").requireOk();
-            while (Http.get(old.httpPort("replica-0"), "/api/values?limit=1").json().path("firstInstance").asLong() == 1) {
+            while (old.get("replica-0", "/api/values?limit=1").json().path("firstInstance").asLong() == 1) {
                 IntStream.range(0, 100).mapToObj(_ -> synod.log(Codec.BYTES).append(new byte[100_000])).toList()
                         .forEach(CompletableFuture::join);
             }
