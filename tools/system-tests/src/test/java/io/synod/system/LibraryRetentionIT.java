@@ -45,6 +45,7 @@ class LibraryRetentionIT {
                 "--acceptors", "1", "--learners", "2");
         try (var synod = connect()) {
             beginning = synod.log(Codec.TEXT).append("first").join();
+            counter(synod, "ann's count").call().increment();
             NAMES.forEach(name -> counter(synod, name).call().increment());
             for (String learner : List.of("learner-0", "learner-1")) {
                 Await.until(learner + " has the commands", SOON, () -> cluster.valuesDelivered(learner) > NAMES.size());
@@ -118,7 +119,15 @@ class LibraryRetentionIT {
     }
 
     @Test
-    void anObjectBeginsInALogWithoutABeginningByTheCallThatItsErrorNames() throws Exception {
+    void aNewObjectBeginsInALogWithoutABeginning() throws IOException {
+        try (var synod = connectWithoutLearner1()) {
+            assertThat(counter(synod, "late").call().increment()).isEqualTo(1);
+            assertThat(counter(synod, "late").call().increment()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void anObjectWhoseStateIsLostBeginsAnewOnlyByTheCallThatItsErrorNames() throws Exception {
         try (var synod = connectWithoutLearner1()) {
             String error = catchThrowable(() -> counter(synod, "ann's count").read().count()).toString();
             assertThat(error).contains("there is no snapshot of 'ann's count'", "echo ");
