@@ -198,7 +198,8 @@ class ErrorsIT {
                 "'x' is no node");
         expect("POST /actuator/members 409", json(cluster, "proposer-0", "/actuator/members", "{}"),
                 "nothing would change");
-        expect("POST /actuator/members/leader 400", json(cluster, "proposer-0", "/actuator/members/leader", "{}"),
+        expect("POST /actuator/members/leader 400",
+                json(cluster, "proposer-0", "/actuator/members/leader", "{\"leader\":-1}"),
                 "the id of a proposer");
         expect("POST /actuator/members/leader 409",
                 json(cluster, "proposer-0", "/actuator/members/leader", "{\"leader\":9}"), "proposer ");
