@@ -49,6 +49,8 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <excludePackageNames>io.synod.internal:io.synod.internal.*:io.synod.lock.internal</excludePackageNames>
+          <!-- This module exports its API, so it is documented as a module. -->
+          <legacyMode>false</legacyMode>
         </configuration>
       </plugin>
     </plugins>

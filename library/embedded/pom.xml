@@ -52,6 +52,8 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <excludePackageNames>io.synod.embedded.internal:io.synod.embedded.internal.*</excludePackageNames>
+          <!-- This module exports its API, so it is documented as a module. -->
+          <legacyMode>false</legacyMode>
         </configuration>
       </plugin>
     </plugins>
