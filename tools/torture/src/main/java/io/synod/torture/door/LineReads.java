@@ -48,7 +48,10 @@ final class LineReads extends HttpReads {
                 throw kind == Kind.GONE ? learner.gone(type.endsWith("other-log"), cursor.next(), text)
                         : new CallFailure(kind, learner.learner().name() + " ends its lines with " + text);
             }
-            LearnerCalls.give(cursor, LearnerCalls.logOf(line, "logId"), line);
+            String log = LearnerCalls.logOf(line, "logId");
+            LearnerCalls.give(cursor, log, line);
+            // A value of an object is not recorded. The cursor must pass it, or a limited read would get it for ever.
+            cursor.reached(new Mark(log, Http.placeOf(line).plus(1)));
         }
     }
 }
