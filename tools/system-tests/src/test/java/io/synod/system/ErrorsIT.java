@@ -407,7 +407,7 @@ class ErrorsIT {
         HttpResponse<String> waited = first.join();
         boolean firstWaited = waited.statusCode() == 503;
         expect("POST " + path + " 429", firstWaited ? second : waited, "paxos.client.queue-bytes-max");
-        expect("POST " + path + " 503", firstWaited ? waited : second, "until the deadline");
+        expect("POST " + path + " 503", firstWaited ? waited : second, "before the deadline");
     }
 
     private void withoutAQuorum(ProcessCluster cluster) {
