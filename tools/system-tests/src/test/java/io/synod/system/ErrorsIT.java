@@ -138,9 +138,13 @@ class ErrorsIT {
                         expect(error, call(cluster, error, small), "the token of reader has the role reader");
                     }
                     default -> {
-                        Await.until("too many wrong tokens came", SOON,
-                                () -> call(cluster, error, wrong).statusCode() == 429);
-                        expect(error, call(cluster, error, wrong), "too many wrong tokens came from your address");
+                        // The limit relents with time, so a further call might be looked at again.
+                        AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
+                        Await.until("too many wrong tokens came", SOON, () -> {
+                            last.set(call(cluster, error, wrong));
+                            return last.get().statusCode() == 429;
+                        });
+                        expect(error, last.get(), "too many wrong tokens came from your address");
                     }
                 }
             }
