@@ -119,7 +119,7 @@ final class CopyRunner {
 
     /** Calls the machine, carries out the effects, and returns the call's result. */
     <R> R ask(Function<CopyMachine, R> call) {
-        machineLock.lock();
+        Locking.lock(machineLock);
         try {
             return call.apply(machine);
         } finally {
@@ -129,7 +129,7 @@ final class CopyRunner {
 
     /** Calls the machine, and carries out the effects. */
     void tell(Consumer<CopyMachine> call) {
-        machineLock.lock();
+        Locking.lock(machineLock);
         try {
             call.accept(machine);
         } finally {
@@ -137,17 +137,17 @@ final class CopyRunner {
         }
     }
 
-    @SuppressWarnings("LockNotBeforeTry") // leave() gives both locks back when the machine's call ends
+    /** {@link #leave} gives both locks back when the machine's call ends. */
     private void runOnState(boolean changes, Runnable code) {
         Lock state = changes ? stateLock.writeLock() : stateLock.readLock();
         Lock held = null;
         try {
             leave();
-            state.lock();
+            Locking.lock(state);
             held = state;
             code.run();
         } finally {
-            machineLock.lock();
+            Locking.lock(machineLock);
             heldState = held;
         }
     }

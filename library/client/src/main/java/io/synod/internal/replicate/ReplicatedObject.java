@@ -268,7 +268,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             while (true) {
                 machine.status().requireAvailable();
                 try {
-                    if (runner.queryLock().tryLock(LOCK_MILLIS, TimeUnit.MILLISECONDS)) {
+                    if (Locking.tryLock(runner.queryLock(), TimeUnit.MILLISECONDS.toNanos(LOCK_MILLIS))) {
                         return;
                     }
                 } catch (InterruptedException e) {
