@@ -2,6 +2,7 @@ package io.synod.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -143,10 +144,9 @@ class SynodAutoConfigurationTests {
         }
     }
 
-    private static void awaitHealth(ApplicationContext context, Predicate<Health> awaited) throws InterruptedException {
-        while (!awaited.test(Objects.requireNonNull(context.getBean(HealthIndicator.class).health()))) {
-            Thread.sleep(20);
-        }
+    private static void awaitHealth(ApplicationContext context, Predicate<Health> awaited) {
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Objects.requireNonNull(context.getBean(HealthIndicator.class).health()), awaited);
     }
 
     @ParameterizedTest
