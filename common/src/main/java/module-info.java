@@ -1,6 +1,6 @@
 /**
- * The protocol and the roles. None of it is API. The module is open, because synod-testing and the starter use it from
- * the class path or as automatic modules, and because the node writes its records by reflection.
+ * The protocol and the roles. None of it is API. The module is open, because synod-testing and the starter may use it
+ * from the class path, and because the node writes its records by reflection.
  */
 @SuppressWarnings("module") // the modules that the exports name are compiled later
 open module synod.common {
@@ -11,7 +11,7 @@ open module synod.common {
     exports io.synod.acceptor to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.catchup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.client to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.cluster to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.cluster to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.link to synod.client, synod.embedded, synod.node, synod.storage;
@@ -21,11 +21,11 @@ open module synod.common {
     exports io.synod.protocol.entry to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.membership to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.message to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.protocol.seal to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol.seal to synod.client, synod.embedded, synod.node, synod.storage, synod.testing;
     exports io.synod.protocol.stream to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.retention to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.role to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.runtime to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.submission to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.submission to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.udp to synod.client, synod.embedded, synod.node, synod.storage;
 }

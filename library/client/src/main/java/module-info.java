@@ -14,10 +14,10 @@ open module synod.client {
     exports io.synod;
     exports io.synod.lock;
 
-    exports io.synod.internal to synod.embedded;
+    exports io.synod.internal to synod.embedded, synod.testing;
     exports io.synod.internal.append to synod.embedded;
-    exports io.synod.internal.attach to synod.embedded;
+    exports io.synod.internal.attach to synod.embedded, synod.spring.boot.starter;
     exports io.synod.internal.read to synod.embedded;
-    exports io.synod.internal.replicate to synod.embedded;
-    exports io.synod.internal.state to synod.embedded;
+    exports io.synod.internal.replicate to synod.embedded, synod.testing;
+    exports io.synod.internal.state to synod.embedded, synod.testing;
 }

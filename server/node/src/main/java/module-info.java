@@ -1,6 +1,6 @@
 /**
- * A node with any set of roles. None of it is API. The module is open, because synod-testing uses it from the class
- * path or as an automatic module.
+ * A node with any set of roles. None of it is API. The module is open, because synod-testing may use it from the
+ * class path.
  */
 @SuppressWarnings("module") // the modules that the exports name are compiled later
 open module synod.node {
