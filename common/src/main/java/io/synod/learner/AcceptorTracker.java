@@ -385,6 +385,15 @@ final class AcceptorTracker {
                 && nowNanos - state.spokeNanos <= settings.sourceSilentNanos();
     }
 
+    /** Returns how many acceptors {@linkplain #speaks speak}. */
+    int speaking(long nowNanos) {
+        int speaking = 0;
+        for (int acceptor = 0; acceptor < states.length; acceptor++) {
+            speaking += speaks(acceptor, nowNanos) ? 1 : 0;
+        }
+        return speaking;
+    }
+
     /** Returns what the learner knows of each acceptor now, in the order of the acceptors' ids. */
     List<LearnerView.AcceptorView> views(long nowNanos) {
         List<LearnerView.AcceptorView> views = new ArrayList<>();

@@ -52,6 +52,7 @@ public final class Learner implements Role {
     private final TrimRequester trim;
     private final Delivery delivery;
     private final PlaceQuestions placeQuestions;
+    private final Contact contact;
 
     /** The message that explains why the learner is not a member; null while the learner is a member. */
     private @Nullable String noMember;
@@ -107,6 +108,7 @@ public final class Learner implements Role {
         this.trim = new TrimRequester(settings);
         this.delivery = new Delivery(settings, recovered, reports, trim, rules);
         this.placeQuestions = new PlaceQuestions(delivery);
+        this.contact = new Contact(settings.sourceSilentNanos());
     }
 
     @Override
@@ -123,6 +125,7 @@ public final class Learner implements Role {
     public void onStart(long nowNanos, Effects effects) {
         decisions.track(nowNanos);
         long first = delivery.state().position() + 1;
+        contact.start(nowNanos, first - 1);
         if (suspectLog != null) {
             decisions.window().start(first);
             decisions.stop(suspectLog.reason(), suspectLog.text(), effects);
@@ -446,6 +449,9 @@ public final class Learner implements Role {
         decisions.register(changes(), nowNanos, effects);
         if (decisions.isRunning()) {
             placeQuestions.onDelivered(logId(), delivered(), effects);
+            AcceptorTracker acceptors = decisions.acceptors();
+            contact.onRound(acceptors.speaking(nowNanos), rules.answersNeeded(acceptors.quorums()), delivered(),
+                    decisions.known(), nowNanos, effects);
         }
         decisions.serveReads(nowNanos, effects);
         reports.onRound(logId(), held(), delivery.state(), nowNanos, effects);

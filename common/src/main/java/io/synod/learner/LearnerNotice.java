@@ -73,4 +73,11 @@ public sealed interface LearnerNotice extends LearnerOutput {
      * @param whyNoMember a text that says why the learner is not a member; null if it is a member
      */
     record MembershipChanged(@Nullable String whyNoMember) implements LearnerNotice {}
+
+    /**
+     * The learner has been unable to follow the cluster for some seconds, or follows it again.
+     *
+     * @param whyCutOff a text that says why the learner's log may be out of date; null if it follows the cluster again
+     */
+    record ContactChanged(@Nullable String whyCutOff) implements LearnerNotice {}
 }

@@ -9,11 +9,13 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.udp.PeerAddress;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LearnerFeed implements AutoCloseable {
 
     private static final Duration MEMBERS_PERIOD = Duration.ofSeconds(5);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
 
     private final ServiceCalls calls;
     private final List<String> streams;
@@ -85,17 +88,37 @@ final class LearnerFeed implements AutoCloseable {
 
     /** Returns whether another learner serves, which {@link #moveOn} then turns to. */
     boolean hasSuccessor() {
+        if (!feed.from().equals(failedAt)) {
+            failedAt = feed.from();
+            failed.clear();
+        }
+        failed.add(learner.address());
+        return findsSuccessor(_ -> true);
+    }
+
+    /** As {@link #hasSuccessor}, for a learner that has only paused: one that has paused too would be no better. */
+    boolean hasDeliveringSuccessor() {
+        return findsSuccessor(other -> !other.address().equals(learner.address()) && delivers(other));
+    }
+
+    private static boolean delivers(Rest other) {
+        try {
+            Rest.Answer answer = other.get("/api/values?from=latest", ANSWER_MAX);
+            return answer.isOk() && !answer.body().has("paused");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private boolean findsSuccessor(Predicate<Rest> fits) {
         ClusterFile file = cluster;
         if (successor == null && file != null) {
-            if (!feed.from().equals(failedAt)) {
-                failedAt = feed.from();
-                failed.clear();
-            }
-            failed.add(learner.address());
             Roster roster = Roster.find(file, calls);
             cluster = roster.file();
-            successor = roster.learners().stream().filter(one -> roster.serves(one) && !failed.contains(one.http()))
-                    .findFirst().map(one -> new Rest(one, calls)).orElse(null);
+            boolean hasMoved = !feed.from().equals(failedAt);
+            successor = roster.learners().stream()
+                    .filter(one -> roster.serves(one) && (hasMoved || !failed.contains(one.http())))
+                    .map(one -> new Rest(one, calls)).filter(fits).findFirst().orElse(null);
         }
         return successor != null;
     }

@@ -279,7 +279,10 @@ final class LogPrinter implements LogFeed.Consumer {
                     learner.name() + " delivers nothing more: " + page.path("stopped").asString());
         }
         boolean paused = page.path("paused").isString() && page.path("values").isEmpty();
-        if (paused) {
+        if (paused && options.follow && source.hasDeliveringSuccessor()) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    learner.name() + " " + PAUSED + page.path("paused").asString());
+        } else if (paused) {
             tell(PAUSED + page.path("paused").asString());
         } else if (told.startsWith(PAUSED)) {
             told = "";

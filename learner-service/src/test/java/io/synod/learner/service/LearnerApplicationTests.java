@@ -37,6 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
                 "paxos.transport.port=0",
+                // The learner must not take itself for cut off while the tests run.
+                "paxos.timing.heartbeat-interval=5m",
+                "paxos.timing.leader-timeout=20m",
+                "paxos.timing.learner-lease=30m",
                 "paxos.learner.allowed-origins=https://console.example",
                 "paxos.learner.storage=memory",
                 "paxos.learner.can-trim=false",

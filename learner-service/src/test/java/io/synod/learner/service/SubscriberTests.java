@@ -193,6 +193,19 @@ class SubscriberTests {
     }
 
     @Test
+    void whoWaitsAlreadyIsToldLongBeforeTheNextPingThatTheLearnerIsCutOff() throws Exception {
+        Subscriber waiting = subscriber(TimeUnit.SECONDS.toNanos(60));
+        waiting.ponged();
+        waiting.start(_ -> {});
+        // The first flushes belong to the greeting, and the last one precedes the wait.
+        verify(remote, timeout(20_000).times(3)).flushBatch();
+
+        log.cutOff("it is cut off");
+
+        verify(socket, timeout(6_000)).close(new CloseStatus(1_013, "it is cut off"));
+    }
+
+    @Test
     void aServiceThatStopsSaysSo() throws Exception {
         Subscriber subscriber = subscriber(TimeUnit.SECONDS.toNanos(60));
         Subscribers subscribers = new Subscribers(log, watch, 1);

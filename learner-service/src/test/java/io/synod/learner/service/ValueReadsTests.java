@@ -296,6 +296,20 @@ class ValueReadsTests {
     }
 
     @Test
+    void aLearnerThatIsCutOffServesWhatItHasAndEndsOnlyTheWaitForMore() throws Exception {
+        log.cutOff("it is cut off");
+        mvc.perform(get("/api/values?from=12"))
+                .andExpect(jsonPath("$.values", hasSize(2)))
+                .andExpect(jsonPath("$.paused").value("it is cut off"));
+        mvc.perform(get("/api/values?from=13&wait=60000")).andExpect(jsonPath("$.paused").value("it is cut off"));
+        stream("from=12:1").andExpect(content().string(line(12, 1, "b12")));
+        stream("from=12:1&follow=true")
+                .andExpect(content().string(startsWith(line(12, 1, "b12") + "{\"problem\":{")))
+                .andExpect(content().string(containsString("urn:synod:problem:unavailable")))
+                .andExpect(content().string(containsString("it is cut off")));
+    }
+
+    @Test
     void aStreamThatCannotBeginIsAProblemAndOneThatBreaksOffEndsWithOne() throws Exception {
         stream("from=1").andExpect(status().isGone()).andExpect(content().contentType("application/problem+json"));
         stream("follow=maybe").andExpect(status().isBadRequest());

@@ -40,6 +40,10 @@ import org.springframework.test.annotation.DirtiesContext;
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
                 "paxos.transport.port=0",
+                // The learner has no acceptors, and must not take itself for cut off while the tests run.
+                "paxos.timing.heartbeat-interval=5m",
+                "paxos.timing.leader-timeout=20m",
+                "paxos.timing.learner-lease=30m",
                 "paxos.learner.storage=memory",
                 "paxos.learner.memory-instances=8192",
                 "paxos.learner.memory-bytes=96MB",

@@ -68,6 +68,7 @@ public final class DeliveredLog {
     private volatile @Nullable String stopped;
     private volatile @Nullable String noMember;
     private volatile @Nullable String paused;
+    private volatile @Nullable String cutOff;
     private volatile boolean suspect;
     private volatile @Nullable Continuation continuation;
     private volatile boolean closing;
@@ -171,12 +172,21 @@ public final class DeliveredLog {
     }
 
     /**
-     * Pauses or resumes deliveries.
+     * Pauses deliveries for lack of room on the disk, or resumes them.
      *
      * @param reason why deliveries pause; null to resume them
      */
     public void pause(@Nullable String reason) {
         paused = reason;
+    }
+
+    /**
+     * Records whether the learner is cut off from the cluster. Readers see a learner that is cut off as paused.
+     *
+     * @param why why the log may be out of date here, in words; null if the learner follows the cluster
+     */
+    public void cutOff(@Nullable String why) {
+        cutOff = why;
     }
 
     /** Ends all waits because the service is about to end. This does not mean that the learner has failed. */
@@ -248,7 +258,13 @@ public final class DeliveredLog {
 
     /** Returns why deliveries are paused; null while they go on. */
     public @Nullable String paused() {
-        return paused;
+        String full = paused;
+        return full == null ? cutOff : full;
+    }
+
+    /** Returns whether deliveries are paused for lack of room on the disk. */
+    public boolean lacksRoom() {
+        return paused != null;
     }
 
     /** Returns whether the delivered values may be wrong, in which case no peer should take them over. */

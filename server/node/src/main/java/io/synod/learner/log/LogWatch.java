@@ -32,6 +32,12 @@ public final class LogWatch implements AutoCloseable {
     /** Only one follower is woken for mere progress in this time, so the cost does not grow with their number. */
     private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /**
+     * How long a follower of a paused log waits at most. It is soon told, so that it can turn to another learner, but
+     * one that has no other learner does not come back at once.
+     */
+    private static final long PAUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long AWAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int VALUES_A_SCAN = 8_192;
     private static final long BYTES_A_SCAN = 16L << 20;
@@ -98,11 +104,11 @@ public final class LogWatch implements AutoCloseable {
          *
          * @param from the position of the follower's next read
          * @return the position to read from: {@code from}, or a later position if no value in between is for this
-         *     follower; null if the time is over, the follower was released, or the log ended
+         *     follower; null if the time is over, the follower was released, the log ended, or it is paused
          */
         @Nullable
         public LogPosition await(LogPosition from, long timeoutNanos) throws InterruptedException {
-            long deadline = System.nanoTime() + timeoutNanos;
+            long begun = System.nanoTime();
             waiter = Thread.currentThread();
             try {
                 // An instance that was delivered before the follower was queued does not wake the follower.
@@ -110,7 +116,8 @@ public final class LogWatch implements AutoCloseable {
                     return passed(from);
                 }
                 while (found.get() == 0 && !isOver()) {
-                    long left = deadline - System.nanoTime();
+                    long left = (log.paused() == null ? timeoutNanos : Math.min(timeoutNanos, PAUSED_NANOS))
+                            - (System.nanoTime() - begun);
                     if (left <= 0) {
                         break;
                     }
@@ -271,10 +278,10 @@ public final class LogWatch implements AutoCloseable {
                 if (woken >= REST_FROM_FOLLOWERS) {
                     TimeUnit.NANOSECONDS.sleep(Math.min(REST_NANOS_MAX, woken * REST_NANOS_EACH));
                 }
-                if (log.stopped() != null) {
+                if (log.stopped() != null || log.paused() != null) {
                     wakeEverybody();
-                    LockSupport.parkNanos(this, AWAIT_NANOS);
-                } else if (isUnused()) {
+                }
+                if (log.stopped() != null || isUnused()) {
                     LockSupport.parkNanos(this, AWAIT_NANOS);
                 } else {
                     log.await(last + 1, awaitNanos);

@@ -13,7 +13,6 @@ import io.synod.node.problem.ProblemType;
 import io.synod.node.reading.DeliveredValue;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
-import io.synod.node.reading.Subscriber;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.SessionId;
@@ -147,13 +146,14 @@ final class ValueLines {
                     LogWatch.letOthersRead();
                 } else {
                     out().flush();
-                    LogPosition more = follower.await(position,
-                            log.paused() == null ? follower.spread(IDLE_NANOS) : Subscriber.PAUSED_NANOS);
+                    LogPosition more = follower.await(position, follower.spread(IDLE_NANOS));
                     requireSameLog();
                     end = ended(follower);
                     String paused = log.paused();
                     if (more == null && end == null && paused != null) {
-                        writeProblem(new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused));
+                        writeProblem(log.lacksRoom()
+                                ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
+                                : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
                         return;
                     }
                     if (more == null && end == null) {

@@ -142,6 +142,7 @@ final class LearnerOutputs implements OutputSink {
                             changed.to());
             case LearnerNotice.GapRepaired gap -> repaired(gap);
             case LearnerNotice.MembershipChanged changed -> onMembership(changed.whyNoMember());
+            case LearnerNotice.ContactChanged changed -> onContact(changed.whyCutOff());
             case LearnerNotice.PeerNeeded needed -> {
                 log.warn("Acceptors have trimmed instance {}, which is needed next: another learner must give it",
                         needed.next());
@@ -171,6 +172,15 @@ final class LearnerOutputs implements OutputSink {
             log.info("Is a member now");
         } else {
             log.warn("Readers are sent elsewhere: {}", whyNoMember);
+        }
+    }
+
+    private void onContact(@Nullable String whyCutOff) {
+        delivered.cutOff(whyCutOff);
+        if (whyCutOff == null) {
+            log.info("Follows the cluster again");
+        } else {
+            log.warn("Readers that wait for values are sent elsewhere: {}", whyCutOff);
         }
     }
 

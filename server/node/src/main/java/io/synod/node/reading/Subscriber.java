@@ -28,11 +28,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private static final long BYTES_A_READ = 1 << 20;
     private static final long NOT_BEHIND = Long.MAX_VALUE;
     public static final long PING_NANOS = TimeUnit.SECONDS.toNanos(15);
-    /**
-     * How long a paused learner keeps a client that has read all: long enough that one with no other learner does not
-     * come back at once.
-     */
-    public static final long PAUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long UNNAMED_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int GREETINGS = 10;
     private static final long GREETING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -178,8 +174,8 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 continue;
             }
             // Nothing wakes a subscriber when the log gets its name, so until then it looks again soon.
-            boolean looksSoon = delivered.hasFormerName() || delivered.paused() != null
-                    || subscription.logId() != null && !delivered.logId().isKnown();
+            boolean looksSoon =
+                    delivered.hasFormerName() || subscription.logId() != null && !delivered.logId().isKnown();
             if (subscription.progress() && (instance > told || !delivered.logId().equals(toldLog))) {
                 told = instance;
                 toldLog = delivered.logId();
@@ -191,7 +187,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
-            LogPosition next = follower.await(position, looksSoon ? PAUSED_NANOS : pingDueNanos - System.nanoTime());
+            LogPosition next = follower.await(position, looksSoon ? UNNAMED_NANOS : pingDueNanos - System.nanoTime());
             String paused = delivered.paused();
             if (next == null && paused != null && !follower.isReleased()) {
                 return SubscriptionEnd.Kind.PAUSED.end(paused);

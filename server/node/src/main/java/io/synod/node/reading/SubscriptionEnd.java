@@ -26,7 +26,7 @@ public record SubscriptionEnd(Kind kind, String reason) {
         FAILED(1_011, "the learner failed here; its log says why"),
         /** There are as many subscribers as there may be. */
         OVERLOADED(1_013, "too many subscribers (paxos.learner.subscribers-max)"),
-        /** The learner delivers nothing until there is room on its disk. */
+        /** The learner delivers nothing for now, because it is cut off from the cluster or its disk lacks room. */
         PAUSED(1_013, "nothing is delivered here for now"),
         /** It neither took what was sent nor answered a ping. */
         SILENT(4_408, "silent for longer than paxos.learner.subscriber-silence-max"),

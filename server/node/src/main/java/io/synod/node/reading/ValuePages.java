@@ -52,7 +52,8 @@ public final class ValuePages {
             @JsonDoc("False if the read reaches back to the earliest value that is retained, and retention"
                     + " has dropped earlier ones") boolean complete,
             @JsonDoc("Why the learner delivers no more") @JsonInclude(Include.NON_NULL) @Nullable String stopped,
-            @JsonDoc("Why the learner delivers nothing now") @JsonInclude(Include.NON_NULL) @Nullable String paused) {}
+            @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
+                    + " Another learner may have more") @JsonInclude(Include.NON_NULL) @Nullable String paused) {}
 
     /** The room in memory for one request's page. A request that waits for values holds none. */
     public interface Room {
