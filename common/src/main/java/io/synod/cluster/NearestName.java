@@ -31,7 +31,7 @@ public final class NearestName {
      * Returns the edit distance, which counts insertions, deletions, substitutions and swaps of adjacent letters
      * (Damerau, 1964).
      */
-    private static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         int[][] changes = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {

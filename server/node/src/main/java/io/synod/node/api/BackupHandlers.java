@@ -56,8 +56,8 @@ final class BackupHandlers {
             if (asked != null && asked.first() >= size) {
                 // A caller that resumes a finished download learns from this status that it has the whole file.
                 request.exchange().setHeader("Content-Range", "bytes */" + size);
-                request.empty(RANGE_NOT_SATISFIABLE);
-                return;
+                throw new ProblemException(RANGE_NOT_SATISFIABLE, ProblemType.BAD_REQUEST,
+                        "the range begins after the last byte; the file has " + size + " bytes");
             }
             if (asked != null) {
                 request.exchange().setHeader("Content-Range",

@@ -195,11 +195,12 @@ public final class OperatorApi {
                     .example("store/identity.properties"))
             .parameter(text(QUERY, "copy", "The name of the copy.").example("nightly"))
             .answer(200, "The file", bytes(Call.BYTES))
-            .parameter(text(HEADER, "Range", "One range of the file, such as bytes=100-, to resume a download."
-                    + " A range that begins after the last byte gets status 416 without a body."))
+            .parameter(text(HEADER, "Range", "One range of the file, such as bytes=100-, to resume a download."))
             .answer(206, "The range of the file", bytes(Call.BYTES))
             .problem(404, "There is no such copy, or it has no such file",
                     "the copy has no such file, or there is no such copy", NOT_FOUND)
+            .problem(416, "The range begins after the last byte, as when a finished download is resumed",
+                    "the range begins after the last byte; the file has 232 bytes", BAD_REQUEST)
             .handledBy(served -> new BackupHandlers(served.learner().backups())::file);
 
     /** The steps of a recovery or restore are safe only in their order at all nodes, which the command line keeps. */

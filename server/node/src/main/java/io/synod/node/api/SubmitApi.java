@@ -55,13 +55,15 @@ public final class SubmitApi {
                     .with("maxItems", 8).example(List.of("booking-17")))
             .parameter(texts("header",
                     "A header of the value, as NAME:TEXT; as often as needed, with 4,096 bytes together."
-                            + " Under an Idempotency-Key, streams and headers are part of the value.")
+                            + " Under an Idempotency-Key, streams and headers are part of the value. From protocol"
+                            + " level 4 on, their order and the headers traceparent and tracestate are not.")
                     .with("items", Map.of("type", "string", "pattern", ":"))
                     .example(List.of("type:Booked")))
             .body(new Content("*/*", null, "'a value'"))
             .answer(201, "Decided, and delivered at this place; the index is null if no learner told it in time",
                     json(Shapes.Placed.class, "{'instance':42,'index':7}"))
-            .problem(400, "The Idempotency-Key is not allowed; or a stream or header exceeds a bound (bad-request)",
+            .problem(400, "The Idempotency-Key is not allowed; or a stream or header exceeds a bound, or a parameter"
+                    + " is misspelled or belongs to another call (bad-request)",
                     "Idempotency-Key is 'a b'; must be one header of 1 to 64 characters of printable ASCII, without"
                             + " spaces",
                     BAD_IDEMPOTENCY_KEY, BAD_REQUEST)
@@ -109,8 +111,8 @@ public final class SubmitApi {
             .answer(201, "The place of the first value, or where it would have stood; the others follow it",
                     json(Shapes.Placed.class, "{'instance':53,'index':0}"))
             .problem(400,
-                    "The body is no append, has a member that is not known, or exceeds a bound; or the"
-                            + " Idempotency-Key is not allowed (bad-idempotency-key)",
+                    "The body is no append, has a member that is not known, exceeds a bound, or has a position"
+                            + " beyond the end of the log; or the Idempotency-Key is not allowed (bad-idempotency-key)",
                     "a value has 9 streams; must have at most 8. Nothing is submitted.", BAD_REQUEST,
                     BAD_IDEMPOTENCY_KEY)
             .problem(403, "A page of a foreign origin",
@@ -130,7 +132,8 @@ public final class SubmitApi {
                     "whether the stream 'booking-17' has changed since 4:0 is not known, because the log is retained"
                             + " only from 5:0 on; read the stream again. It is certainly not submitted.",
                     GONE)
-            .problem(413, "The body, or the append as the log stores it, is larger than a value may be",
+            .problem(413, "The append as the log stores it is larger than a value may be, or the body has more than"
+                    + " twice as many bytes and 64 KiB",
                     "The value has 2000000 bytes; it must have at most 1048576 bytes (paxos.limits.value-bytes-max).",
                     TOO_LARGE)
             .problem(422, "The Idempotency-Key stands for other values or moves; nothing is delivered",

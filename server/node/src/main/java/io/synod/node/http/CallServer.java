@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,11 @@ public final class CallServer {
 
     private static final Logger log = Logger.of(CallServer.class);
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final String WEB_SOCKET_VERSION = "13";
+    private static final Pattern UPGRADE = Pattern.compile("(^|,)\\s*[Uu]pgrade\\s*(,|$)");
 
     private final CallTable table;
+    private final KnownNames names;
     private final Guard guard;
     private final Map<Call, Handler> handlers = new HashMap<>();
     private final AuditTrail audit = new AuditTrail(System::nanoTime);
@@ -39,6 +43,7 @@ public final class CallServer {
      */
     public CallServer(CallTable table, Guard guard, List<Binding> bindings) {
         this.table = table;
+        this.names = new KnownNames(table.calls());
         this.guard = guard;
         for (Binding binding : bindings) {
             if (!table.calls().contains(binding.call()) || handlers.put(binding.call(), binding.handler()) != null) {
@@ -61,7 +66,7 @@ public final class CallServer {
     public void serve(Exchange exchange) throws IOException {
         long begunNanos = System.nanoTime();
         Call call = table.find(exchange.method(), exchange.path());
-        Request request = new Request(exchange, call);
+        Request request = new Request(exchange, call, names);
         protect(exchange);
         try {
             guard.requireOwnSite(request);
@@ -92,7 +97,7 @@ public final class CallServer {
     /** Answers a request that the server could not read. */
     public void refuse(Exchange exchange, ProblemException refusal) throws IOException {
         protect(exchange);
-        refuseAndAudit(new Request(exchange, null), refusal);
+        refuseAndAudit(new Request(exchange, null, names), refusal);
     }
 
     /** Tells browsers what not to do with the answer. */
@@ -105,11 +110,15 @@ public final class CallServer {
         exchange.setHeader("Cache-Control", "no-store");
     }
 
-    private static void requireSmallBody(Request request) throws IOException {
+    private static void requireSmallBody(Request request) {
         Exchange exchange = request.exchange();
         long bytes = exchange.requestBytes();
         if (bytes == Exchange.UNKNOWN_LENGTH && exchange.requestHeader("Transfer-Encoding") != null) {
-            bytes = request.bufferBody(BODY_BYTES_MAX + 1);
+            try {
+                bytes = request.bufferBody(BODY_BYTES_MAX + 1);
+            } catch (IOException e) {
+                throw brokenBody();
+            }
         }
         if (bytes > BODY_BYTES_MAX) {
             throw ProblemException.badRequest("the body must have at most " + BODY_BYTES_MAX + " bytes");
@@ -134,7 +143,7 @@ public final class CallServer {
             if (exchange.status() != 0) {
                 throw e;
             }
-            refusal = request.bodyBrokeOff() ? ProblemException.badRequest("the body breaks off") : failed(request, e);
+            refusal = request.bodyBrokeOff() ? brokenBody() : failed(request, e);
         } catch (RuntimeException e) {
             refusal = failed(request, e);
         }
@@ -142,6 +151,10 @@ public final class CallServer {
             throw new IOException("the answer breaks off", refusal);
         }
         write(request, refusal);
+    }
+
+    private static ProblemException brokenBody() {
+        return ProblemException.badRequest("the body breaks off");
     }
 
     private static ProblemException failed(Request request, Exception failure) {
@@ -156,10 +169,10 @@ public final class CallServer {
         boolean asksForMethods = exchange.method().equals("OPTIONS");
         Handler handler = call == null || asksForMethods ? null : handlers.get(call);
         if (call != null && handler != null) {
-            if (call.frames() != null && !Guard.asksForWebSocket(exchange)) {
-                throw ProblemException.badRequest("Upgrade is '" + exchange.requestHeader("Upgrade")
-                        + "'; must be websocket. /api/values reads and submits without one");
+            if (call.frames() != null) {
+                requireHandshake(request);
             }
+            request.requireKnownQuery();
             handler.answer(request);
             return;
         }
@@ -167,6 +180,10 @@ public final class CallServer {
                 .map(Call::method).distinct().sorted().toList();
         // An embedded member says why it lacks a call, even if it has another method of the same path.
         if (methods.isEmpty() || (call != null && call.whyNotEmbedded() != null && !asksForMethods)) {
+            if (call != null && call.roles().isEmpty() && !asksForMethods) {
+                // Spring Boot answers this call, and would ignore a parameter that it does not know.
+                request.requireKnownQuery();
+            }
             request.passOn();
         } else if (asksForMethods) {
             exchange.setHeader("Allow", String.join(", ", methods).replace("GET", "GET, HEAD") + ", OPTIONS");
@@ -176,6 +193,22 @@ public final class CallServer {
             throw new ProblemException(HttpURLConnection.HTTP_BAD_METHOD, ProblemType.METHOD_NOT_ALLOWED,
                     "there is no " + exchange.method() + " of " + Request.shortened(request.rawPath()) + " here; use "
                             + String.join(" or ", methods));
+        }
+    }
+
+    /** Checks a request for a WebSocket (RFC 6455, 4.2.1), which Spring would refuse in plain text. */
+    private static void requireHandshake(Request request) {
+        Exchange exchange = request.exchange();
+        if (!Guard.asksForWebSocket(exchange)) {
+            throw ProblemException.badRequest("Upgrade is '" + exchange.requestHeader("Upgrade")
+                    + "'; must be websocket. /api/values reads and submits without one");
+        }
+        if (request.isHead() || exchange.requestHeader("Sec-WebSocket-Key") == null
+                || !WEB_SOCKET_VERSION.equals(exchange.requestHeader("Sec-WebSocket-Version"))
+                || exchange.requestHeaders("Connection").stream().noneMatch(UPGRADE.asPredicate())) {
+            exchange.setHeader("Sec-WebSocket-Version", WEB_SOCKET_VERSION);
+            throw ProblemException.badRequest("this path needs a WebSocket of version 13: a GET with the headers"
+                    + " Connection: Upgrade, Sec-WebSocket-Key and Sec-WebSocket-Version");
         }
     }
 

@@ -11,6 +11,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -37,6 +40,7 @@ public final class Request {
 
     private final Exchange exchange;
     private final @Nullable Call call;
+    private final KnownNames names;
     private @Nullable Caller caller;
     private @Nullable Map<String, String[]> query;
     private @Nullable InputStream body;
@@ -44,9 +48,10 @@ public final class Request {
     private boolean bodyBrokeOff;
     private @Nullable String audited;
 
-    Request(Exchange exchange, @Nullable Call call) {
+    Request(Exchange exchange, @Nullable Call call, KnownNames names) {
         this.exchange = exchange;
         this.call = call;
+        this.names = names;
     }
 
     public Exchange exchange() {
@@ -91,7 +96,10 @@ public final class Request {
         return mark < 0 ? null : target.substring(mark + 1);
     }
 
-    /** Returns the decoded values of each name in the query, for a handler that judges the whole query. */
+    /**
+     * Returns the decoded values of each name in the query, for a handler that judges the whole query. The values of a
+     * name that the entry does not declare are empty.
+     */
     public Map<String, String[]> query() {
         if (query == null) {
             query = parse(Objects.requireNonNullElse(rawQuery(), ""));
@@ -99,13 +107,24 @@ public final class Request {
         return query;
     }
 
-    private static Map<String, String[]> parse(String raw) {
+    /** Refuses a query that has a name which is not harmless, and which the call does not take. */
+    void requireKnownQuery() {
+        String raw = rawQuery();
+        if (raw != null && call != null && call.isPublished()) {
+            // Only the names are decoded, because the value of a harmless name may be anything.
+            names.requireUnderstood(call,
+                    Stream.of(raw.split("&", -1)).map(pair -> decode(pair.split("=", 2)[0])).toList());
+        }
+    }
+
+    private Map<String, String[]> parse(String raw) {
         Map<String, List<String>> given = new LinkedHashMap<>();
         for (String pair : raw.split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (!pair.isEmpty()) {
-                given.computeIfAbsent(decode(parts[0]), name -> new ArrayList<>())
-                        .add(parts.length == 1 ? "" : decode(parts[1]));
+                String name = decode(parts[0]);
+                given.computeIfAbsent(name, first -> new ArrayList<>())
+                        .add(parts.length == 1 || declared(name) == null ? "" : decode(parts[1]));
             }
         }
         Map<String, String[]> parsed = new LinkedHashMap<>();
@@ -113,12 +132,19 @@ public final class Request {
         return parsed;
     }
 
+    private @Nullable Parameter declared(String name) {
+        return call == null ? null
+                : call.parameters().stream().filter(one -> one.name().equals(name)).findAny().orElse(null);
+    }
+
     private static String decode(String text) {
         try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "the request cannot be read; path and query must be encoded as in RFC 3986, such as from=42%3A7");
+            // URLDecoder would replace bytes that are no UTF-8, and so make one name of two.
+            byte[] bytes = URLDecoder.decode(text, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw ProblemException.badRequest("the request cannot be read; path and query must be encoded as in"
+                    + " RFC 3986, such as from=42%3A7, and their text must be UTF-8");
         }
     }
 
@@ -129,8 +155,10 @@ public final class Request {
      */
     public @Nullable String find(String name) throws IOException {
         Call entry = Objects.requireNonNull(call);
-        Parameter parameter = entry.parameters().stream().filter(one -> one.name().equals(name)).findAny()
-                .orElseThrow(() -> new IllegalStateException(entry + " declares no parameter " + name));
+        Parameter parameter = declared(name);
+        if (parameter == null) {
+            throw new IllegalStateException(entry + " declares no parameter " + name);
+        }
         String value = switch (parameter.in()) {
             case PATH -> exchange.path().substring(entry.prefix().length());
             case QUERY -> inQuery(name);
@@ -205,6 +233,7 @@ public final class Request {
     private @Nullable String inBody(String name) throws IOException {
         if (members == null) {
             members = readMembers();
+            names.requireUnderstood(Objects.requireNonNull(call), members.keySet());
         }
         BodyMember value = members.get(name);
         if (value != null && value.token().isStructStart()) {

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,16 +59,12 @@ final class ServerWebSocket implements SubscriberSocket {
     /**
      * Answers a handshake, and returns when the subscription has ended.
      *
-     * @throws ProblemException if the handshake or its query is refused
+     * @throws ProblemException if the query is refused
      */
     static void serve(Request request, Subscribers subscribers, DeliveredLog log, long silenceNanosMax)
             throws IOException, InterruptedException {
         SocketExchange exchange = (SocketExchange) request.exchange();
-        String key = exchange.requestHeader("Sec-WebSocket-Key");
-        if (key == null || request.isHead() || !"13".equals(exchange.requestHeader("Sec-WebSocket-Version"))) {
-            throw ProblemException.badRequest(
-                    "this path needs a WebSocket of version 13. GET /api/values reads the log without a WebSocket");
-        }
+        String key = Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"));
         Subscription subscription = subscribers.admit(request.query());
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
                 .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
