@@ -5,6 +5,8 @@ server:
   shutdown: graceful
   # The caller is where the connection comes from, on every platform: headers about it can be invented.
   forward-headers-strategy: none
+  # Room for all streams and headers that a value may have, in a query in which every byte is percent-encoded.
+  max-http-request-header-size: 48KB
   tomcat:
     threads:
       max: 16

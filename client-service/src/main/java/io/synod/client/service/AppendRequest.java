@@ -23,6 +23,13 @@ import tools.jackson.databind.JsonNode;
 record AppendRequest(List<AtomicAppend.Value> values, List<AtomicAppend.Move> moves,
         List<AtomicAppend.Condition> conditions, LogId log) {
 
+    private static final int JSON_BYTES_MORE = 64 << 10;
+
+    /** Returns how many bytes a body or a frame may have. That leaves room for the largest value as base64. */
+    static int jsonBytesMax(int valueBytesMax) {
+        return 2 * valueBytesMax + JSON_BYTES_MORE;
+    }
+
     /**
      * Reads an append. A member that is not known is refused, since a misspelled condition would otherwise be left out.
      *

@@ -82,20 +82,21 @@ final class SubmitHandlers {
     private void answer(Request request, boolean isAppend) throws IOException {
         Bytes key = IdempotencyKeyHeader.key(request.exchange());
         long announced = request.exchange().requestBytes();
-        if (announced > valueBytesMax) {
+        int bodyBytesMax = isAppend ? AppendRequest.jsonBytesMax(valueBytesMax) : valueBytesMax;
+        if (announced > bodyBytesMax) {
             // The client would refuse the value too, but only after all of it had been read into memory.
-            throw tooLarge(announced + " bytes");
+            throw bodyTooLarge(isAppend, announced + " bytes");
         }
-        // A body that does not say how long it is may be as long as a value may be.
-        long bytes = announced < 0 ? valueBytesMax : announced;
+        // A body that does not say how long it is may be as long as any.
+        long bytes = announced < 0 ? bodyBytesMax : announced;
         if (!budget.tryTake(bytes)) {
             throw overloaded("Too many bytes of values wait at this client (paxos.client.queue-bytes-max).");
         }
         String place;
         try {
-            byte[] body = request.body().readNBytes(announced < 0 ? valueBytesMax + 1 : (int) announced);
-            if (body.length > valueBytesMax) {
-                throw tooLarge("more");
+            byte[] body = request.body().readNBytes(announced < 0 ? bodyBytesMax + 1 : (int) announced);
+            if (body.length > bodyBytesMax) {
+                throw bodyTooLarge(isAppend, "more");
             }
             place = decide(request, isAppend, body, key);
         } finally {
@@ -147,8 +148,7 @@ final class SubmitHandlers {
         }
         Map<String, String[]> query = request.query();
         List<String> given = List.of(query.getOrDefault("header", new String[0]));
-        if (query.containsKey("streams") || query.containsKey("headers")
-                || given.stream().anyMatch(header -> !header.contains(":"))) {
+        if (given.stream().anyMatch(header -> !header.contains(":"))) {
             throw new IllegalArgumentException(
                     "the parameters are stream=NAME and header=NAME:TEXT, each as often as needed");
         }
@@ -189,7 +189,7 @@ final class SubmitHandlers {
 
     private ProblemException refused(RefusalReason reason, String detail) {
         return switch (reason) {
-            case TOO_LARGE -> tooLarge("more");
+            case TOO_LARGE -> tooLarge("more, with its streams and headers and the rest of its append");
             case OVERLOADED -> overloaded("The proposers had no room until the deadline.");
             case QUEUE_FULL -> overloaded("Too many values wait at this client.");
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
@@ -203,6 +203,15 @@ final class SubmitHandlers {
                     "Another value was submitted with this Idempotency-Key; this one is not delivered."
                             + " A key names one value.");
         };
+    }
+
+    private ProblemException bodyTooLarge(boolean isAppend, String size) {
+        if (!isAppend) {
+            return tooLarge(size);
+        }
+        return new ProblemException(HttpURLConnection.HTTP_ENTITY_TOO_LARGE, ProblemType.TOO_LARGE,
+                "The body has " + size + "; it must have at most " + AppendRequest.jsonBytesMax(valueBytesMax)
+                        + " bytes (twice paxos.limits.value-bytes-max, and 64 KiB). Send values as base64.");
     }
 
     private ProblemException tooLarge(String size) {

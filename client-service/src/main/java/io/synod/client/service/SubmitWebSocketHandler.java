@@ -20,9 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
 
-    /** What a frame may have beyond twice the largest value. */
-    private static final int FRAME_BYTES_MORE = 64 << 10;
-
     private static final int BUFFER_BYTES = 8 << 10;
     private static final String INCOMING = "synod.incoming";
     private static final int REASON_CHARS_MAX = 120;
@@ -138,7 +135,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
 
     /** Takes room for a part of a frame; ends the connection if there is none, or the frame is too long. */
     private boolean hold(Incoming incoming, int length) {
-        long max = 2L * valueBytesMax + FRAME_BYTES_MORE;
+        long max = AppendRequest.jsonBytesMax(valueBytesMax);
         CloseStatus why;
         synchronized (incoming) {
             if (incoming.closed) {

@@ -14,17 +14,21 @@ import io.synod.node.reading.Subscribers;
 import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.stream.StreamLimits;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -164,6 +169,13 @@ class BothServersTests {
             400 | GET /ws/values | '' | ''
             200 | GET /api/consumers | '' | ''
             200 | GET /api/checkpoints?all=yes&unknown=1 | '' | ''
+            200 | GET /api/consumers?_=1&t=2&ts=3&id=4&v=5&time=6&timestamp=7&nocache=%FC&utm_source=x | '' | ''
+            400 | GET /api/consumers?stream=a | '' | ''
+            400 | GET /api/checkpoints/latest?nmae=a | '' | ''
+            400 | GET /api/checkpoints/latest?name=%FC | '' | ''
+            400 | GET /actuator/health/readiness?wait=1000 | '' | ''
+            400 | PUT /api/checkpoints/INSTANCE?log=0000000000000001 | x | ''
+            400 | POST /actuator/backup | {"copy":"c","dorp":true} | ''
             400 | GET /api/checkpoints?name=a&name=b | '' | ''
             200 | GET /api/checkpoints/latest | '' | ''
             200 | HEAD /api/checkpoints/INSTANCE | '' | ''
@@ -196,7 +208,7 @@ class BothServersTests {
         Seen ofMember = send(memberPort, call, body, header);
 
         assertThat(ofService.status()).as(ofService.body()).isEqualTo(status);
-        if (call.contains("/health/")) {
+        if (call.contains("/health/") && status == 200) {
             // Spring Boot adds the components.
             assertThat(ofMember.status()).isEqualTo(status);
             assertThat(json(ofMember).path("status")).isEqualTo(json(ofService).path("status"));
@@ -256,6 +268,89 @@ class BothServersTests {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.fromPublisher(HttpRequest.BodyPublishers.ofString(body))).build(),
                 HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"values?steam=a", "values?Stream=a", "values?streams=a", "values?stream%5B%5D=a",
+            "values?headers.type=a", "values?stream=a&unchangedSince=1:0", "values?unchanged_since=1:0",
+            "values?if-unchanged=a", "values?idempotencyKey=k", "values?key=k", "values?encoding=base64",
+            "values?logId=1", "appends?stream=a", "appends?if=a"})
+    void aWriteWithAParameterThatWouldHaveNoEffectIsRefused(String target) throws Exception {
+        Seen seen = send(servicePort, "POST /api/" + target, "{}", "");
+        assertThat(seen.status()).isEqualTo(400);
+        assertThat(json(seen).path("detail").asString()).startsWith("there is no parameter");
+    }
+
+    @Test
+    void aWriteIgnoresHarmlessParameters() throws Exception {
+        assertThat(send(servicePort, "POST /api/values?_=1&cb=%FC&stream=a", "x", "").status()).isEqualTo(201);
+        assertThat(send(servicePort, "POST /api/appends?_=1", "{}", "").status()).isEqualTo(201);
+    }
+
+    @Test
+    void allLabelsThatAValueMayHaveFitIntoTheQuery() throws Exception {
+        StringBuilder query = new StringBuilder();
+        for (int i = 0; i < StreamLimits.STREAMS_A_VALUE_MAX; i++) {
+            query.append("&stream=").append(i).append("%C3%BC".repeat(StreamLimits.NAME_BYTES_MAX / 2));
+        }
+        // The shortest names without texts give the most parameters, and so the longest query.
+        for (int i = 0; i < StreamLimits.HEADER_BYTES_MAX / 2; i++) {
+            query.append("&header=%%%02X%%%02X%%3A".formatted('@' + i / 50, '@' + i % 50));
+        }
+        Seen seen = send(servicePort, "POST /api/values?" + query, "x", "");
+        assertThat(seen.status()).as(seen.body()).isEqualTo(201);
+    }
+
+    @Test
+    void anAppendIsBoundedByItsBytesAndNotByTheirBase64() throws Exception {
+        for (Map.Entry<Integer, Integer> size : Map.of(1_000_000, 201, 1_050_000, 413).entrySet()) {
+            String value = Base64.getEncoder().encodeToString(new byte[size.getKey()]);
+            assertThat(send(servicePort, "POST /api/appends",
+                    "{\"values\":[{\"encoding\":\"base64\",\"value\":\"" + value + "\"}]}", "").status())
+                    .isEqualTo(size.getValue());
+        }
+    }
+
+    /** A tilde stands for the end of a line, and LONG for more bytes than a head may have. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '!', textBlock = """
+            nonsense ! '' ! ''
+            GET /api/values?stream=a|b HTTP/1.1 ! '' ! RFC 3986
+            GET /api/%zz HTTP/1.1 ! '' ! ''
+            GET /api/a%00b HTTP/1.1 ! '' ! ''
+            GET /api/a%2Fb HTTP/1.1 ! '' ! ''
+            GET /../x HTTP/1.1 ! '' ! ''
+            GET /api/values HTTP/3.0 ! '' ! ''
+            TRACE /api/values HTTP/1.1 ! '' ! ''
+            CONNECT /api/values HTTP/1.1 ! '' ! ''
+            GET /api/values?stream=LONG HTTP/1.1 ! '' ! must have at most
+            GET /api/values HTTP/1.1 ! Cookie: LONG~ ! must have at most
+            GET /api/values HTTP/1.1 ! Authorization Bearer secret~ ! ''
+            POST /actuator/trim HTTP/1.1 ! Content-Length: x~ ! ''
+            POST /actuator/trim HTTP/1.1 ! Transfer-Encoding: gzip~ ! ''
+            POST /actuator/trim HTTP/1.1 ! Transfer-Encoding: chunked~~no length~ ! ''
+            POST /api/values HTTP/1.1 ! Transfer-Encoding: chunked~~no length~ ! ''
+            POST /actuator/trim HTTP/1.1 ! Expect: more~ ! ''
+            GET /actuator/metrics/none HTTP/1.1 ! '' ! ''
+            GET /actuator/health/none HTTP/1.1 ! '' ! ''
+            GET /console/none.js HTTP/1.1 ! Accept: text/html~ ! ''
+            GET /ws/values HTTP/1.1 ! Upgrade: websocket~Sec-WebSocket-Key: k~Sec-WebSocket-Version: 13~ ! Connection
+            GET /ws/values HTTP/1.1 ! Upgrade: websocket~Connection: upgrade~Sec-WebSocket-Version: 13~ ! Key
+            GET /ws/values HTTP/1.1 ! Upgrade: websocket~Connection: upgrade~Sec-WebSocket-Key: k~ ! version 13
+            """)
+    void whatAServerItselfRefusesIsAProblemToo(String line, String headers, String detail) throws IOException {
+        String request = (line + "~Host: 127.0.0.1~" + headers + "~").replace("~", "\r\n")
+                .replace("LONG", "a".repeat(50_000));
+        for (int port : List.of(servicePort, memberPort)) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+                socket.shutdownOutput();
+                assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                        .as(port == servicePort ? "the service" : "the member").containsPattern("^HTTP/1.1 [45]")
+                        .contains("Content-Type: application/problem+json", "\"urn:synod:problem:", detail)
+                        .doesNotContain("secret", "http-500");
+            }
+        }
     }
 
     @Test

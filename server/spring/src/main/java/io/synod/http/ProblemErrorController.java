@@ -17,20 +17,9 @@ final class ProblemErrorController implements ErrorController {
     @RequestMapping("${server.error.path:${error.path:/error}}")
     ResponseEntity<ProblemDetail> problem(HttpServletRequest request) {
         Object code = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
-        HttpStatus known = code instanceof Integer number ? HttpStatus.resolve(number) : HttpStatus.NOT_FOUND;
-        HttpStatus status = known == null ? HttpStatus.INTERNAL_SERVER_ERROR : known;
         Object message = request.getAttribute(RequestDispatcher.ERROR_MESSAGE);
-        String detail = message instanceof String text && !text.isBlank() && !status.is5xxServerError()
-                ? text
-                : status.is5xxServerError() ? "the service failed; its log has more" : unsaid(status);
-        ProblemDetail problem = Problems.of(status, detail);
-        return ResponseEntity.status(status).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
-    }
-
-    /** What the web server did not say: it refuses by itself what it cannot read. */
-    private static String unsaid(HttpStatus status) {
-        return status == HttpStatus.BAD_REQUEST
-                ? "the request cannot be read; path and query must be encoded as in RFC 3986, such as from=42%3A7"
-                : status.getReasonPhrase();
+        int status = code instanceof Integer number ? number : HttpStatus.NOT_FOUND.value();
+        ProblemDetail problem = Problems.ofServer(status, message instanceof String text ? text : null);
+        return ResponseEntity.status(problem.getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
     }
 }

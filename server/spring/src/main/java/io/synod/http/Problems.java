@@ -2,6 +2,8 @@ package io.synod.http;
 
 import io.synod.node.problem.ProblemType;
 import java.net.URI;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 
@@ -34,6 +36,25 @@ public final class Problems {
         problem.setType(type);
         problem.setTitle(title);
         return problem;
+    }
+
+    /**
+     * Makes the problem of an error that the web server has found.
+     *
+     * @param reason what the server says; null if it says nothing
+     */
+    static ProblemDetail ofServer(int code, @Nullable String reason) {
+        HttpStatus status = Objects.requireNonNullElse(HttpStatus.resolve(code), HttpStatus.INTERNAL_SERVER_ERROR);
+        if (status == HttpStatus.INTERNAL_SERVER_ERROR) {
+            return of(status, "the service failed; its log has more");
+        }
+        if (reason != null && !reason.isBlank()) {
+            return of(status, reason);
+        }
+        return of(status, status == HttpStatus.BAD_REQUEST
+                ? "the request cannot be read; it must follow RFC 9112, and path and query must be encoded as in"
+                        + " RFC 3986, such as from=42%3A7"
+                : status.getReasonPhrase());
     }
 
     /** Whether a problem has a type that we gave it. */

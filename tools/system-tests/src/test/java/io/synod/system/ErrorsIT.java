@@ -192,8 +192,10 @@ class ErrorsIT {
         expect("POST /api/appends 409",
                 json(cluster, LEARNER, "/api/appends", "{\"if\":[{\"stream\":\"s\",\"unchangedSince\":\"1:0\"}]}"),
                 "read again");
-        expect("POST /api/appends 413", json(cluster, CLIENT, "/api/appends", " ".repeat(1_100_000)),
-                "it must have at most 1048576");
+        expect("POST /api/appends 413", json(cluster, CLIENT, "/api/appends", " ".repeat(2_200_000)),
+                "it must have at most 2162688");
+        expect("POST /api/appends 400", json(cluster, LEARNER, "/api/appends?stream=s", APPEND),
+                "there is no parameter 'stream'");
         expect("GET /ws/submit 400", get(cluster, CLIENT, "/ws/submit"), "must be websocket");
     }
 
@@ -210,6 +212,10 @@ class ErrorsIT {
         expect("POST /actuator/rejoin 409", json(cluster, "acceptor-0", "/actuator/rejoin", "{}"), "nothing to rejoin");
         expect("POST /actuator/backup 400", json(cluster, LEARNER, "/actuator/backup", "{\"copy\":\"a b\"}"),
                 "up to 64 letters");
+        assertThat(json(cluster, LEARNER, "/actuator/backup", "{\"copy\":\"c\"}").statusCode()).isEqualTo(200);
+        expect("GET /actuator/backup/{path} 416",
+                get(cluster, LEARNER, "/actuator/backup/store/identity.properties?copy=c", "Range", "bytes=999999-"),
+                "after the last byte");
     }
 
     private void reads(ProcessCluster cluster) {
