@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
@@ -21,6 +22,8 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -159,11 +162,6 @@ public final class ServiceCalls {
         return tls == null ? "http" : "https";
     }
 
-    /** Returns the scheme of the services' WebSocket URLs. */
-    public String socketScheme() {
-        return tls == null ? "ws" : "wss";
-    }
-
     /**
      * Returns the value of the {@code Authorization} header; null if there is no token.
      *
@@ -184,8 +182,8 @@ public final class ServiceCalls {
     }
 
     /**
-     * Returns the HTTP client for concurrent calls and for WebSockets. It is created on first use, because creating it
-     * is slow.
+     * Returns the HTTP client for concurrent calls. It is created on first use, because creating it is slow. Its
+     * asynchronous calls and its WebSockets need the common pool, so code that runs in an application avoids them.
      *
      * @throws IllegalStateException if the calls go through a {@link Connector}, which that client would pass by
      */
@@ -201,6 +199,23 @@ public final class ServiceCalls {
             client = made;
         }
         return made;
+    }
+
+    /**
+     * Returns TLS on top of a connection to a service, or the connection itself if these calls use no TLS.
+     *
+     * @throws IOException if the handshake fails, for example because the certificate does not name the service's host
+     */
+    public Socket secure(Socket connected, PeerAddress service) throws IOException {
+        if (sockets == null) {
+            return connected;
+        }
+        SSLSocket secured = (SSLSocket) sockets.createSocket(connected, service.host(), service.port(), true);
+        SSLParameters parameters = secured.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        secured.setSSLParameters(parameters);
+        secured.startHandshake();
+        return secured;
     }
 
     /** Shuts down the {@link #client}, which ends its calls and its threads. A later call creates a new client. */

@@ -65,7 +65,7 @@ class ApplicationThreadsTests {
     }
 
     @Test
-    void membersWorkWhileAllCarriersAndTheCommonPoolAreOccupied() throws Exception {
+    void membersAndClientsWorkWhileAllCarriersAndTheCommonPoolAreOccupied() throws Exception {
         try (Members members = new Members(directory, 3); ExecutorService callers = Executors.newFixedThreadPool(8)) {
             for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
                 Thread.startVirtualThread(() -> Pin.hold());
@@ -91,6 +91,12 @@ class ApplicationThreadsTests {
             try (LogReader<String> reader = log.read(synod.position().get(60, TimeUnit.SECONDS))) {
                 log.append(Append.of("one").to("orders")).get(60, TimeUnit.SECONDS);
                 assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo("one");
+            }
+            try (Synod distant = Synod.connect(Map.of("paxos.cluster.replicas", members.addresses()));
+                    LogReader<String> reader = distant.log(Codec.TEXT).readAll()) {
+                assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo("one");
+                assertThat(distant.log(Codec.TEXT).stream("orders").readLast(1)).hasSize(1);
+                assertThat(Counter.at(distant).read().sum()).isEqualTo(100);
             }
             try (Locks locks = new Locks(synod, "locks");
                     Lease lease = Objects.requireNonNull(locks.tryAcquire("key", SOON, SOON, false))) {

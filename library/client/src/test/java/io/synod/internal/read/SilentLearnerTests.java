@@ -2,14 +2,12 @@ package io.synod.internal.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
-import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A connection tells a learner that has vanished from one that is idle or busy. The tests move its clock ahead. */
@@ -24,26 +22,39 @@ class SilentLearnerTests {
     private boolean answers;
     private boolean neighbourHears;
     private final AtomicLong learnerHeardNanos = new AtomicLong();
-    private final LearnerConnection connection =
-            new LearnerConnection(() -> System.nanoTime() + skippedNanos, learnerHeardNanos);
-    private final LearnerConnection neighbour =
-            new LearnerConnection(() -> System.nanoTime() + skippedNanos, learnerHeardNanos);
-    private final WebSocket socket = (WebSocket) Proxy.newProxyInstance(WebSocket.class.getClassLoader(),
-            new Class<?>[] {WebSocket.class},
-            (proxy, method, _) -> method.getName().equals("sendPing") ? pinged((WebSocket) proxy) : null);
-
-    private CompletableFuture<WebSocket> pinged(WebSocket self) {
-        pings++;
-        if (answers) {
-            connection.onPong(self, ByteBuffer.allocate(0));
+    private final Queue<ByteBuffer> arrived = new ArrayDeque<>();
+    private boolean hasNews;
+    private final LearnerConnection connection = new LearnerConnection(new FrameSource() {
+        @Override
+        public @Nullable Object receive(long nanos) throws InterruptedException {
+            if (arrived.isEmpty()) {
+                TimeUnit.NANOSECONDS.sleep(nanos);
+            }
+            hasNews |= !arrived.isEmpty();
+            return arrived.poll();
         }
-        return CompletableFuture.completedFuture(self);
-    }
 
-    @BeforeEach
-    void open() {
-        connection.onOpen(socket);
-    }
+        @Override
+        public boolean takeNewsOfLife() {
+            boolean had = hasNews;
+            hasNews = false;
+            return had;
+        }
+
+        @Override
+        public boolean takeNewsOfPart() {
+            return false;
+        }
+
+        @Override
+        public void ping() {
+            pings++;
+            hasNews |= answers;
+        }
+
+        @Override
+        public void close() {}
+    }, () -> System.nanoTime() + skippedNanos, learnerHeardNanos);
 
     private void skip(long millis) {
         skippedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
@@ -55,7 +66,7 @@ class SilentLearnerTests {
         for (long passed = 0; next == null && passed < millis; passed += STEP_MILLIS) {
             skip(STEP_MILLIS);
             if (neighbourHears) {
-                neighbour.onPong(socket, ByteBuffer.allocate(0));
+                learnerHeardNanos.set(System.nanoTime() + skippedNanos);
             }
             next = connection.take(0);
         }
@@ -109,14 +120,14 @@ class SilentLearnerTests {
     void aLearnerThatIsBusyForFiveSecondsAgainAndAgainIsKept() throws InterruptedException {
         for (int i = 0; i < 20; i++) {
             assertThat(readFor(5_000)).isNull();
-            connection.onPong(socket, ByteBuffer.allocate(0));
+            hasNews = true;
         }
     }
 
     @Test
     void theTimeThatTheApplicationSpendsOnAFrameDoesNotCountAsSilence() throws InterruptedException {
-        connection.onBinary(socket, ByteBuffer.allocate(1), true);
-        connection.onBinary(socket, ByteBuffer.allocate(1), true);
+        arrived.add(ByteBuffer.allocate(1));
+        arrived.add(ByteBuffer.allocate(1));
         for (int i = 0; i < 2; i++) {
             assertThat(connection.take(0)).isInstanceOf(ByteBuffer.class);
             skip(60_000);
