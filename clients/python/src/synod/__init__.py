@@ -1,0 +1,51 @@
+"""The client of Synod, a replicated log. `connect` gives the plain API, and `synod.aio.connect` the one for asyncio."""
+
+from . import aio
+from ._append import Append, Value
+from ._codec import BYTES, JSON, TEXT, Codec
+from ._errors import (
+    AuthError,
+    Conflict,
+    ConflictError,
+    DecodeError,
+    InvalidRequestError,
+    LogGoneError,
+    NotSubmittedError,
+    OtherLogError,
+    SynodError,
+    UnavailableError,
+    UnknownOutcomeError,
+)
+from ._history import Entry, History
+from ._plain import Consumer, Follower, Log, Receipt, Stream, connect
+from ._position import Position
+
+__all__ = [
+    "BYTES",
+    "JSON",
+    "TEXT",
+    "Append",
+    "AuthError",
+    "Codec",
+    "Conflict",
+    "ConflictError",
+    "Consumer",
+    "DecodeError",
+    "Entry",
+    "Follower",
+    "History",
+    "InvalidRequestError",
+    "Log",
+    "LogGoneError",
+    "NotSubmittedError",
+    "OtherLogError",
+    "Position",
+    "Receipt",
+    "Stream",
+    "SynodError",
+    "UnavailableError",
+    "UnknownOutcomeError",
+    "Value",
+    "aio",
+    "connect",
+]

@@ -1,0 +1,58 @@
+"""Connection strings."""
+
+import re
+import ssl
+from dataclasses import dataclass, field
+from urllib.parse import unquote
+
+from ._errors import InvalidRequestError
+
+_REPLICA_PORT = 8500
+_HOST = re.compile(r"([\w.-]+|\[[0-9a-fA-F:.]+\])(?::(\d{1,5}))?", re.ASCII)
+
+
+@dataclass(frozen=True)
+class Address:
+    """What a connection string says. Each host has the form `name:port`."""
+
+    hosts: tuple[str, ...]
+    token: str | None = field(repr=False)
+    tls: ssl.SSLContext | None
+
+    @staticmethod
+    def parse(text: str) -> "Address":
+        scheme, _, rest = text.strip().partition("://")
+        if scheme not in ("synod", "synods"):
+            raise _wrong("must begin with synod:// or synods://")
+        authority, _, query = rest.partition("?")
+        token, at, hosts = authority.rpartition("@")
+        token = unquote(token)
+        if at and not re.fullmatch(r"[!-~]+", token):
+            raise _wrong("has a token that is empty, or is not printable ASCII without spaces")
+        if query and not re.fullmatch(r"ca=[^&]+", query):
+            raise _wrong("may have no other parameter than ca=FILE")
+        if query and scheme == "synod":
+            raise _wrong("names an authority, so it must begin with synods://")
+        named = [_host(host, number) for number, host in enumerate(hosts.removesuffix("/").split(","), 1)]
+        tls = _tls(unquote(query.removeprefix("ca="))) if scheme == "synods" else None
+        return Address(tuple(dict.fromkeys(named)), token or None, tls)
+
+
+def _host(text: str, number: int) -> str:
+    match = _HOST.fullmatch(text)
+    port = int(match[2] or _REPLICA_PORT) if match else 0
+    if match is None or not 0 < port < 65_536:
+        raise _wrong(f"has a host, number {number}, that is not NAME or NAME:PORT")
+    return f"{match[1]}:{port}"
+
+
+def _tls(authority_file: str) -> ssl.SSLContext:
+    try:
+        return ssl.create_default_context(cafile=authority_file or None)
+    except OSError as error:
+        raise _wrong(f"names a file as ca from which no certificate can be read ({error.strerror})") from None
+
+
+def _wrong(what: str) -> InvalidRequestError:
+    # No part of the string is quoted, because in a malformed string any part may be the token.
+    return InvalidRequestError(f"the connection string {what}; its form is synod://[TOKEN@]host[:port],host[:port]")

@@ -1,0 +1,176 @@
+"""What an append consists of, and its JSON."""
+
+import base64
+import json
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any, Generic, TypeAlias, TypeVar
+
+from ._codec import Codec
+from ._errors import InvalidRequestError, OtherLogError
+from ._history import History
+from ._position import Position, place_of
+
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+
+Names: TypeAlias = str | Iterable[str]
+Conditions: TypeAlias = History[Any] | Mapping[str, Position]
+
+VALUES_MAX = 1_000
+_NAME_BYTES_MAX = 255
+_STREAMS_MAX = 8
+_HEADER_BYTES_MAX = 4_096
+_NAME = re.compile(r"[^\x00-\x1f\x7f-\x9f\ud800-\udfff]+")
+_KEY = re.compile(r"[!-~]{1,64}")
+
+_to_json = json.JSONEncoder(ensure_ascii=False, separators=(",", ":")).encode
+
+
+@dataclass(frozen=True, slots=True)
+class Value(Generic[T_co]):
+    """One value of an append, with streams and headers in addition to those of the whole append."""
+
+    value: T_co
+    streams: Names = ()
+    headers: Mapping[str, str] | None = None
+
+
+class Append(Generic[T_co]):
+    """An atomic write, as the functions of `update` and `process` return it. The arguments are those of `append`."""
+
+    __slots__ = ("conditions", "headers", "key", "streams", "values")
+
+    def __init__(
+        self,
+        *values: T_co | Value[T_co],
+        streams: Names = (),
+        headers: Mapping[str, str] | None = None,
+        if_unchanged: Conditions | None = None,
+        key: str | None = None,
+    ) -> None:
+        self.values = values
+        self.streams = names_of(streams)
+        self.headers = headers
+        self.conditions = () if if_unchanged is None else conditions_of(if_unchanged)
+        self.key = key
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """Moves a consumer, which must be at `start`, or must not exist if that is `None`."""
+
+    consumer: str
+    start: Position | None
+    to: Position
+
+
+@dataclass(slots=True)
+class Encoded:
+    """An append as pieces of JSON."""
+
+    values: str
+    """The elements of the array of values."""
+    count: int
+    rest: str
+    """The members for conditions and moves, each after a comma."""
+    key: str | None
+
+
+def append_json(values: str, rest: str) -> str:
+    return f'{{"values":[{values}]{rest}}}'
+
+
+def names_of(names: Names) -> tuple[str, ...]:
+    return (names,) if isinstance(names, str) else tuple(names)
+
+
+def check_name(kind: str, name: str) -> None:
+    if not isinstance(name, str) or not _NAME.fullmatch(name) or len(name.encode()) > _NAME_BYTES_MAX:
+        raise InvalidRequestError(
+            f"the name of a {kind} must be text of 1 to {_NAME_BYTES_MAX} bytes without control characters,"
+            f" and {name!r:.60} is not"
+        )
+
+
+def check_whole_streams(streams: Iterable[str]) -> None:
+    for stream in streams:
+        check_name("stream", stream)
+        if stream.endswith("*"):
+            raise InvalidRequestError(f"{stream!r} is a prefix, but values and conditions need the name of a stream")
+
+
+def conditions_of(given: Conditions) -> tuple[tuple[str, Position], ...]:
+    if not isinstance(given, History):
+        return tuple(given.items())
+    if not given.streams:
+        raise InvalidRequestError("a condition needs named streams, but this history is of the whole log")
+    return tuple((stream, given.next) for stream in given.streams)
+
+
+def encode(codec: Codec[T], append: Append[T], move: Move | None = None) -> Encoded:
+    """Checks all that could make a service refuse the values, because they may share a frame with those of others."""
+    count = len(append.values)
+    if count > VALUES_MAX or (count == 0 and move is None):
+        raise InvalidRequestError(f"an append has 1 to {VALUES_MAX} values, and this one has {count}")
+    if append.key is not None and not _KEY.fullmatch(append.key):
+        raise InvalidRequestError("a key has 1 to 64 characters of printable ASCII, without spaces")
+    values = ",".join([_value_json(codec, value, append) for value in append.values])
+    rest = _conditions_json(append.conditions, move) if append.conditions or move else ""
+    return Encoded(values, count, rest, append.key)
+
+
+def _value_json(codec: Codec[T], value: T | Value[T], append: Append[T]) -> str:
+    streams, headers = append.streams, append.headers
+    if isinstance(value, Value):
+        streams += names_of(value.streams)
+        headers = {**(headers or {}), **(value.headers or {})}
+        value = value.value
+    labels = _labels_json(streams, tuple(headers.items()) if headers else ())
+    try:
+        data = codec.encode(value)
+    except Exception as error:
+        raise InvalidRequestError(f"the codec cannot encode a value: {error}") from error
+    try:
+        text = _to_json(data.decode())
+        # Escapes can make a text six times as long, and a frame has room for only twice the largest value.
+        if len(text) <= len(data) * 4 // 3 + 64:
+            return f'{{"value":{text}{labels}}}'
+    except UnicodeDecodeError:
+        pass
+    return f'{{"value":"{base64.b64encode(data).decode()}","encoding":"base64"{labels}}}'
+
+
+@lru_cache(maxsize=1_024)
+def _labels_json(streams: tuple[str, ...], headers: tuple[tuple[str, str], ...]) -> str:
+    check_whole_streams(streams)
+    if len(set(streams)) > _STREAMS_MAX:
+        raise InvalidRequestError(f"a value has at most {_STREAMS_MAX} streams, and this one has {len(set(streams))}")
+    size = 0
+    for name, text in headers:
+        check_name("header", name)
+        try:
+            size += len(name.encode()) + len(str.encode(text))
+        except (TypeError, UnicodeEncodeError):
+            raise InvalidRequestError(f"the header {name!r} is no Unicode text") from None
+    if size > _HEADER_BYTES_MAX:
+        raise InvalidRequestError(f"a value has at most {_HEADER_BYTES_MAX} bytes of headers, and this one has {size}")
+    members = f',"streams":{_to_json(streams)}' if streams else ""
+    return f'{members},"headers":{_to_json(dict(headers))}' if headers else members
+
+
+def _conditions_json(conditions: tuple[tuple[str, Position], ...], move: Move | None) -> str:
+    check_whole_streams(stream for stream, _ in conditions)
+    # The start of a move is only compared with the consumer's position, so it may be of the log before a restore.
+    logs = {since.log for _, since in conditions} | ({move.to.log} if move else set())
+    if len(logs) > 1:
+        raise OtherLogError(f"the positions of one append belong to different logs: {', '.join(sorted(logs))}")
+    members: dict[str, object] = {"log": logs.pop()}
+    if conditions:
+        members["if"] = [{"stream": stream, "unchangedSince": place_of(since)} for stream, since in conditions]
+    if move:
+        start = move.start and place_of(move.start)
+        members["moves"] = [{"consumer": move.consumer, "from": start, "to": place_of(move.to)}]
+    return "," + _to_json(members)[1:-1]

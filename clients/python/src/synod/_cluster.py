@@ -1,0 +1,254 @@
+"""The hosts of a cluster: how one is called, and how a call finds a host that serves it."""
+
+import asyncio
+import json
+import logging
+import math
+import ssl
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from time import monotonic
+from typing import Any, Generic, Literal, TypeVar
+
+import httpx
+from websockets.asyncio.client import ClientConnection, connect
+from websockets.exceptions import InvalidStatus, WebSocketException
+
+from ._address import Address
+from ._errors import AuthError, HostError, LogGoneError, OtherLogError, SynodError, UnavailableError, error_of
+
+R = TypeVar("R")
+Role = Literal["reads", "appends"]
+
+logger = logging.getLogger("synod")
+
+HEDGE_SECONDS = 0.4
+"""How long a host may be silent before the next host is asked too."""
+_ATTEMPT_SECONDS = 15.0
+_SECOND_OPINION_SECONDS = 1.0
+_STOP_POLL_SECONDS = 0.2
+_NO_LOG = "0" * 16
+
+# At the level DEBUG, websockets logs the headers of a handshake, and so the token.
+_socket_logger = logging.getLogger("synod.websockets")
+_socket_logger.setLevel(logging.INFO)
+
+
+class ClosedError(SynodError):
+    """The log, the follower or the consumer was closed."""
+
+    def __init__(self, message: str = "the log is closed") -> None:
+        super().__init__(message)
+
+
+class UnfitHostsError(UnavailableError):
+    """Every host is of the wrong kind or has the wrong certificate, so waiting does not help."""
+
+
+class Cluster:
+    """Calls hosts. Its coroutines all run on one event loop."""
+
+    def __init__(self, address: Address, timeout: float) -> None:
+        self.timeout = timeout
+        self.is_closed = False
+        self._tls = address.tls
+        self._headers = {"Authorization": f"Bearer {address.token}"} if address.token else {}
+        self._order: dict[Role, list[str]] = {"reads": list(address.hosts), "appends": list(address.hosts)}
+        # Followers hold a connection each while they wait, so a bound on connections would starve other calls.
+        # A context that trusts nobody saves loading the system's authorities where there is no TLS.
+        self._http = httpx.AsyncClient(
+            headers=self._headers,
+            verify=address.tls or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT),
+            timeout=None,
+            trust_env=False,
+            limits=httpx.Limits(max_connections=None, max_keepalive_connections=32),
+        )
+
+    async def close(self) -> None:
+        self.is_closed = True
+        await self._http.aclose()
+
+    async def get(self, host: str, path: str, query: Mapping[str, Any] | None = None) -> Any:
+        return await self._call("GET", host, path, params=query)
+
+    async def post(self, host: str, path: str, body: str, key: str) -> Any:
+        headers = {"Content-Type": "application/json", "Idempotency-Key": key}
+        return await self._call("POST", host, path, content=body, headers=headers)
+
+    async def _call(self, method: str, host: str, path: str, **request: Any) -> Any:
+        if self.is_closed:
+            raise ClosedError
+        try:
+            answer = await self._http.request(method, f"http{'s' if self._tls else ''}://{host}{path}", **request)
+        except (httpx.RequestError, OSError) as error:
+            raise _unreachable(error) from None
+        if not answer.is_success:
+            raise _refusal(answer.status_code, answer.content)
+        try:
+            return answer.json()
+        except ValueError:
+            raise HostError(f"its answer to {path} is no JSON") from None
+
+    async def open(self, host: str, path: str) -> ClientConnection:
+        try:
+            return await connect(
+                f"ws{'s' if self._tls else ''}://{host}{path}",
+                additional_headers=self._headers,
+                ssl=self._tls,
+                proxy=None,
+                compression=None,
+                open_timeout=None,
+                ping_interval=None,
+                close_timeout=0.2,
+                max_size=None,
+                logger=_socket_logger,
+            )
+        except InvalidStatus as error:
+            raise _refusal(error.response.status_code, bytes(error.response.body)) from None
+        except (WebSocketException, OSError) as error:
+            raise _unreachable(error) from None
+
+    async def log_of(self, host: str) -> str:
+        """Returns the id of the log that a host writes to. The outcome of an append does not name it."""
+        log = (await self.get(host, "/actuator/paxos"))["cluster"].get("log")
+        if not log or log == _NO_LOG:
+            raise HostError("it knows no log yet", is_refusal=True)
+        return str(log)
+
+    def demote(self, role: Role, host: str) -> None:
+        """Makes a host the last that is asked."""
+        self._order[role].sort(key=lambda other: other == host)
+
+    async def ask(
+        self,
+        role: Role,
+        attempt: Callable[[str], Awaitable[R]],
+        *,
+        seconds: float | None = None,
+        hedge_seconds: float = HEDGE_SECONDS,
+        is_stopped: Callable[[], bool] = lambda: False,
+        discard: Callable[[R], None] = lambda _: None,
+    ) -> R:
+        """Returns the first result that `attempt` gets from any host, or raises `UnavailableError`.
+
+        The host that served last is asked first. The next host joins when one fails, or after `hedge_seconds`.
+        `discard` gets the results that come too late.
+        """
+        race = _Race(self._order[role], attempt, hedge_seconds)
+        try:
+            deadline = monotonic() + (self.timeout if seconds is None else seconds)
+            host, result = await race.run(role, deadline, lambda: self.is_closed or is_stopped())
+        finally:
+            race.end(discard)
+        for passed in race.hosts[: race.hosts.index(host)]:
+            self.demote(role, passed)
+        return result
+
+
+class _Race(Generic[R]):
+    """One call. Each host that has joined is tried again and again, so that no host waits for another."""
+
+    def __init__(self, hosts: list[str], attempt: Callable[[str], Awaitable[R]], hedge_seconds: float) -> None:
+        self.hosts = list(hosts)
+        self._attempt = attempt
+        self._hedge_seconds = hedge_seconds
+        self._tasks: dict[asyncio.Task[R], str] = {}
+        self._reasons: dict[str, str] = {}
+        self._changed = asyncio.Event()
+        self._join_at = 0.0
+
+    async def run(self, role: Role, deadline: float, is_stopped: Callable[[], bool]) -> tuple[str, R]:
+        unasked = list(self.hosts)
+        objection: SynodError | None = None
+        while (self._tasks or unasked) and monotonic() < deadline:
+            if is_stopped():
+                raise ClosedError
+            if unasked and monotonic() >= self._join_at:
+                self._join(unasked.pop(0))
+            await self._wait(min(deadline, self._join_at if unasked else math.inf))
+            for task in [task for task in self._tasks if task.done()]:
+                host = self._tasks.pop(task)
+                try:
+                    return host, task.result()
+                except HostError:
+                    pass
+                except (AuthError, LogGoneError, OtherLogError) as error:
+                    # Hosts may differ in their tokens, in what they retain, and for a while in their log.
+                    objection = objection or error
+                    deadline = min(deadline, monotonic() + _SECOND_OPINION_SECONDS)
+                self._join_at = 0
+        reasons = "; ".join(f"{host}: {self._reasons.get(host, 'no answer')}" for host in self.hosts)
+        kind = UnavailableError if self._tasks or unasked else UnfitHostsError
+        raise objection or kind(f"no host serves {role} ({reasons})")
+
+    def _join(self, host: str) -> None:
+        task = asyncio.create_task(self._persist(host))
+        task.add_done_callback(lambda _: self._changed.set())
+        self._tasks[task] = host
+        self._join_at = monotonic() + self._hedge_seconds
+        self._hedge_seconds = min(self._hedge_seconds, HEDGE_SECONDS)
+
+    async def _wait(self, until: float) -> None:
+        seconds = min(until - monotonic(), _STOP_POLL_SECONDS)
+        timer = asyncio.get_running_loop().call_later(seconds, self._changed.set)
+        try:
+            await self._changed.wait()
+        finally:
+            timer.cancel()
+            self._changed.clear()
+
+    async def _persist(self, host: str) -> R:
+        pause = 0.05
+        while True:
+            try:
+                async with asyncio.timeout(_ATTEMPT_SECONDS):
+                    return await self._attempt(host)
+            except TimeoutError:
+                self._reasons[host] = "no answer"
+            except HostError as error:
+                self._reasons[host] = str(error)
+                if error.is_lasting:
+                    raise
+            if host not in self._tasks.values():
+                # The race has ended, and a library has turned the cancellation into an error.
+                raise ClosedError
+            self._join_at = 0
+            self._changed.set()
+            await asyncio.sleep(pause)
+            pause = min(2 * pause, 0.5)
+
+    def end(self, discard: Callable[[R], None]) -> None:
+        def drop(task: asyncio.Task[R]) -> None:
+            if not task.cancelled() and task.exception() is None:
+                discard(task.result())
+
+        for task in self._tasks:
+            task.cancel()
+            task.add_done_callback(drop)
+        self._tasks.clear()
+
+
+async def cancel(tasks: Iterable[asyncio.Task[Any]]) -> None:
+    """Cancels tasks, and waits until they have ended."""
+    await asyncio.gather(*[task for task in list(tasks) if task.cancel() or task.done()], return_exceptions=True)
+
+
+def _refusal(status: int, body: bytes) -> SynodError | HostError:
+    if status in (404, 405):
+        return HostError(f"it is not that kind of service (status {status})", is_lasting=True)
+    try:
+        problem = json.loads(body)
+        return error_of(problem["type"].removeprefix("urn:synod:problem:"), problem)
+    except (ValueError, LookupError, TypeError, AttributeError):
+        # A proxy has answered, or a server that expects TLS.
+        if status in (401, 403):
+            return AuthError(f"the call is refused with status {status}")
+        return HostError(f"status {status} without a problem document", is_lasting=status == 400)
+
+
+def _unreachable(error: Exception) -> HostError:
+    cause: BaseException = error
+    while not isinstance(cause, ssl.SSLError) and (deeper := cause.__cause__ or cause.__context__):
+        cause = deeper
+    is_wrong_tls = isinstance(cause, ssl.SSLCertVerificationError) or "WRONG_VERSION_NUMBER" in str(cause)
+    reason = str(cause if isinstance(cause, OSError) else error) or type(error).__name__
+    return HostError(reason, is_lasting=is_wrong_tls, is_refusal=isinstance(error, httpx.ConnectError))

@@ -1,0 +1,110 @@
+"""The client's errors, and the problems of the API that they stand for."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from ._position import Position, position_at
+
+
+class SynodError(Exception):
+    """The base of all errors of the client."""
+
+    problem: str | None = None
+    """The type of the server's problem, such as `too-large`, if a server has reported one."""
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict:
+    """A condition that has failed. `None` stands for a consumer that does not exist."""
+
+    kind: Literal["stream", "consumer"]
+    name: str
+    expected: Position | None
+    actual: Position | None
+    """The first value that breaks the condition on a stream, or the present position of a consumer."""
+
+
+class ConflictError(SynodError):
+    """A condition has failed, and nothing of the append is written."""
+
+    conflicts: tuple[Conflict, ...] = ()
+
+
+class LogGoneError(SynodError):
+    """Retention has dropped a part of the log that the call needs."""
+
+
+class OtherLogError(SynodError):
+    """A position belongs to another log, or to a part of a former log that a restore has not kept."""
+
+
+class NotSubmittedError(SynodError):
+    """The append is certainly not written, and never will be."""
+
+
+class UnknownOutcomeError(SynodError):
+    """The append may be in the log, or may still get there. Repeating it is safe only under a key of your own."""
+
+
+class UnavailableError(SynodError):
+    """No host has served a read in time."""
+
+
+class AuthError(SynodError):
+    """The token is missing or wrong, or its role does not allow the call."""
+
+
+class InvalidRequestError(SynodError):
+    """The call is wrong or exceeds a limit, so repeating it does not help. Nothing is written."""
+
+
+class DecodeError(SynodError):
+    """The codec cannot read a value. The codec's own exception is the cause."""
+
+    position: Position
+
+
+class HostError(Exception):
+    """A host has not served a call. Another host or a later attempt may do so. Users never see this error."""
+
+    def __init__(self, reason: str, *, is_lasting: bool = False, is_refusal: bool = False) -> None:
+        super().__init__(reason)
+        self.is_lasting = is_lasting
+        """Whether it is useless to ask this host again."""
+        self.is_refusal = is_refusal or is_lasting
+        """Whether the call has certainly had no effect."""
+
+
+_PASSING_REFUSALS = {"overloaded", "not-submitted", "no-quorum", "stopped", "doubted", "unavailable"}
+_ERRORS: dict[str, type[SynodError]] = {
+    "conflict": ConflictError,
+    "gone": LogGoneError,
+    "other-log": OtherLogError,
+    **dict.fromkeys(["no-token", "wrong-token", "too-many-tries", "role-too-small", "foreign-host"], AuthError),
+    **dict.fromkeys(["bad-request", "bad-idempotency-key", "too-large", "key-of-another-value"], InvalidRequestError),
+    **dict.fromkeys(["too-many-consumers", "not-upgraded"], InvalidRequestError),
+}
+# An outcome of /ws/submit names these problems without a detail.
+_DETAILS = {"too-large": "the append has more bytes than paxos.limits.value-bytes-max allows (too-large)"}
+
+
+def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError:
+    """Returns the error for a problem's type, given the members of a problem document or of an outcome."""
+    message = f"{members['detail']} ({problem})" if "detail" in members else _DETAILS.get(problem, problem)
+    if problem not in _ERRORS:
+        return HostError(message, is_refusal=problem in _PASSING_REFUSALS)
+    error = _ERRORS[problem](message)
+    error.problem = problem
+    if isinstance(error, ConflictError):
+        error.conflicts = tuple(_conflict(members["logId"], one) for one in members["conflicts"])
+    return error
+
+
+def _conflict(log: str, members: Mapping[str, Any]) -> Conflict:
+    def position(name: str) -> Position | None:
+        return None if members.get(name) is None else position_at(log, members[name])
+
+    if "consumer" in members:
+        return Conflict("consumer", members["consumer"], position("from"), position("actual"))
+    return Conflict("stream", members["stream"], position("unchangedSince"), position("actual"))

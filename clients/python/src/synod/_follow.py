@@ -1,0 +1,106 @@
+"""Follows the log, by asking for one page after the other. A learner holds an empty page back until a value comes."""
+
+from collections import deque
+from collections.abc import Callable
+from time import monotonic
+from typing import Any, Generic, TypeVar
+
+from ._cluster import ClosedError, UnfitHostsError, logger
+from ._errors import UnavailableError
+from ._history import Entry, Page, decode
+from ._position import Position
+from ._reader import Reader, Start, check_start
+from ._session import Session
+
+T = TypeVar("T")
+
+_WAIT_SECONDS = 1.0
+_DOUBT_SECONDS = 1.5
+"""After so long without progress a follower asks for the end of the log, which a cut-off learner cannot tell."""
+
+
+class Following(Generic[T]):
+    """A reader's place in the log. It reads only while it is asked for a value, so it holds at most one page."""
+
+    def __init__(
+        self, session: Session[T], streams: tuple[str, ...], start: Start, on_current: Callable[[], object] | None
+    ) -> None:
+        check_start(start)
+        self.is_closed = False
+        self.next = start if isinstance(start, Position) else None
+        self._session = session
+        self._reader = Reader(session.cluster, streams, lambda: self.is_closed)
+        self._on_current = on_current
+        self._start = start
+        self._end: Position | None = None
+        self._values: deque[dict[str, Any]] = deque()
+        self._page: Page | None = None
+        self._progress_at = 0.0
+        self._has_caught_up = False
+
+    @property
+    def is_current(self) -> bool:
+        if self._has_caught_up:
+            return True
+        end, page = self._end, self._page
+        return (
+            not self._values and page is not None and end is not None and page.next.log == end.log and page.next >= end
+        )
+
+    async def take(self) -> Entry[T] | None:
+        """Waits for the next value. Returns `None` once the follower or its log is closed."""
+        while not self.has_ended():
+            if entry := await self.poll():
+                return entry
+        return None
+
+    def has_ended(self) -> bool:
+        return self.is_closed or self._session.cluster.is_closed
+
+    async def poll(self) -> Entry[T] | None:
+        """Returns the next value, or `None` if a request has brought none."""
+        if not self._values:
+            await self._tell_if_current()
+            await self._fetch()
+        if not self._values or self._page is None:
+            return None
+        raw, after = self._values.popleft(), self._page.next
+        self.next = Position(after.log, raw["instance"], raw["index"] + 1) if self._values else after
+        return decode(self._session.codec, after.log, raw)
+
+    async def _tell_if_current(self) -> None:
+        if self.is_current and not self._has_caught_up:
+            self._has_caught_up = True
+            if self._on_current:
+                await self._session.bridge.resolve(self._on_current())
+
+    async def _fetch(self) -> None:
+        try:
+            page = await self._session.bridge.run(self._next_page())
+        except ClosedError:
+            return
+        except UnavailableError as error:
+            self._has_caught_up = False
+            self._end = self._page = None
+            if isinstance(error, UnfitHostsError):
+                raise
+            logger.warning("A follower cannot read, and keeps trying: %s", error)
+            return
+        self._page = page
+        self._start = page.next
+        self._values.extend(page.values)
+        if not page.values:
+            self.next = page.next
+
+    async def _next_page(self) -> Page:
+        if self._end is None or monotonic() - self._progress_at > _DOUBT_SECONDS:
+            self._end = await self._reader.end()
+            self._progress_at = monotonic()
+        if self._start == "latest":
+            self._start = self._end
+        page = await self._reader.page(self._start, self._end, _WAIT_SECONDS if self._has_caught_up else 0)
+        if page.next.log != self._end.log:
+            self._end = None
+        if page.next != self._start:
+            self._progress_at = monotonic()
+        return page

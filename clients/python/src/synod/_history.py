@@ -1,0 +1,63 @@
+"""What reads return."""
+
+import base64
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+from typing import Any, Generic, TypeVar
+
+from ._codec import Codec
+from ._errors import DecodeError
+from ._position import Position
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Entry(Generic[T]):
+    """A value of the log, with its position and its labels."""
+
+    value: T
+    position: Position
+    streams: tuple[str, ...]
+    headers: Mapping[str, str]
+    time: datetime | None
+    """The log's time at the value, in UTC, if the log has recorded one."""
+
+
+@dataclass(frozen=True)
+class History(Generic[T]):
+    """The result of a read, oldest value first."""
+
+    streams: tuple[str, ...]
+    """The names and prefixes that were read."""
+    entries: list[Entry[T]]
+    next: Position
+    """How far the log was read. A later read continues here, and a condition on the streams names this position."""
+
+    @cached_property
+    def values(self) -> list[T]:
+        """The values of `entries`."""
+        return [entry.value for entry in self.entries]
+
+
+@dataclass(frozen=True, slots=True)
+class Page:
+    """A page of the API. Its values are still as JSON has them."""
+
+    values: list[dict[str, Any]]
+    next: Position
+
+
+def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
+    position = Position(log, raw["instance"], raw["index"])
+    data = base64.b64decode(raw["value"]) if "encoding" in raw else raw["value"].encode()
+    try:
+        value = codec.decode(data)
+    except Exception as cause:
+        error = DecodeError(f"the value at {position} cannot be decoded: {cause}")
+        error.position = position
+        raise error from cause
+    time = datetime.fromisoformat(raw["time"]) if "time" in raw else None
+    return Entry(value, position, tuple(raw.get("streams", ())), raw.get("headers", {}), time)

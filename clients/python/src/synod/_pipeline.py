@@ -1,0 +1,137 @@
+"""Carries the outbox's frames over `/ws/submit`, and goes to another host when one fails or falls silent."""
+
+import asyncio
+import json
+import math
+import secrets
+from time import monotonic
+
+from websockets import CloseCode
+from websockets.asyncio.client import ClientConnection
+from websockets.exceptions import ConnectionClosed
+
+from ._cluster import Cluster, cancel, logger
+from ._errors import HostError, InvalidRequestError, SynodError, UnavailableError
+from ._outbox import Outbox
+
+LOG_TRUST_SECONDS = 1.0
+"""For how long after a decision a host is taken to be in the same log. A restore takes longer."""
+_TICK_SECONDS = 0.1
+_PATIENCE_TICKS_MIN = 10
+_PATIENCE_TICKS_MAX = 80
+
+
+class Pipeline:
+    """One connection at a time. All connections use the same keys, so a batch is written once."""
+
+    def __init__(self, cluster: Cluster, outbox: Outbox) -> None:
+        self._cluster = cluster
+        self._outbox = outbox
+        self._path = f"/ws/submit?keys={secrets.token_hex(16)}"
+        self._may_send = asyncio.Event()
+        self._has_work = asyncio.Event()
+        self._silent_ticks = 0
+        self._failures = 0
+        """How many connections have failed since the last outcome."""
+        self._trouble = ""
+
+    def wake(self) -> None:
+        """Says that the outbox has new appends."""
+        self._may_send.set()
+        self._has_work.set()
+
+    async def run(self) -> None:
+        while True:
+            seconds = await self._await_work() - monotonic()
+            try:
+                host, log, socket = await self._cluster.ask(
+                    "appends", self._open, seconds=seconds, discard=lambda link: link[2].transport.abort()
+                )
+            except SynodError as error:
+                # An error before the deadline is one that waiting does not cure, such as a wrong token.
+                is_late = (self._outbox.deadline() or 0) <= monotonic()
+                if is_late and self._trouble:
+                    error = UnavailableError(f"{error}; before that, {self._trouble}")
+                self._outbox.give_up(monotonic() if is_late else math.inf, error)
+                continue
+            try:
+                await self._serve(host, log, socket)
+            except (HostError, SynodError) as error:
+                self._trouble = f"{host}: {error}"
+                logger.info("Appends leave %s", self._trouble)
+                self._cluster.demote("appends", host)
+            else:
+                continue
+            finally:
+                socket.transport.abort()
+            await asyncio.sleep(min(0.05 * self._failures, 0.5))
+            self._failures += 1
+            self._give_up_late()
+
+    async def _await_work(self) -> float:
+        while (deadline := self._outbox.deadline()) is None:
+            self._has_work.clear()
+            await self._has_work.wait()
+        return deadline
+
+    def _give_up_late(self) -> None:
+        reason = f"no outcome within {self._cluster.timeout:g} s" + (f" ({self._trouble})" if self._trouble else "")
+        self._outbox.give_up(monotonic(), UnavailableError(reason))
+
+    async def _open(self, host: str) -> tuple[str, str, ClientConnection]:
+        return host, await self._cluster.log_of(host), await self._cluster.open(host, self._path)
+
+    async def _serve(self, host: str, log: str, socket: ClientConnection) -> None:
+        self._outbox.on_connected()
+        self._silent_ticks = 0
+        parts = [self._send(socket), self._receive(host, log, socket), self._watch()]
+        tasks = [asyncio.create_task(part) for part in parts]
+        try:
+            done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+            done.pop().result()
+        finally:
+            await cancel(tasks)
+
+    async def _send(self, socket: ClientConnection) -> None:
+        while True:
+            self._may_send.clear()
+            while (frame := self._outbox.next_frame()) is not None:
+                try:
+                    await socket.send(frame)
+                except ConnectionClosed:
+                    # The receiver ends the connection, after it has taken the outcomes that have come.
+                    break
+            await self._may_send.wait()
+
+    async def _receive(self, host: str, log: str, socket: ClientConnection) -> None:
+        trusted_until = 0.0
+        while True:
+            try:
+                outcomes = json.loads(await socket.recv())["outcomes"]
+            except ConnectionClosed as closed:
+                if closed.rcvd and closed.rcvd.code in (CloseCode.INVALID_DATA, CloseCode.MESSAGE_TOO_BIG):
+                    self._outbox.on_frame_refused(InvalidRequestError(f"the append is refused: {closed.rcvd.reason}"))
+                    return
+                raise HostError(f"the connection has ended: {closed}") from None
+            self._silent_ticks = 0
+            if monotonic() > trusted_until and any("instance" in outcome for outcome in outcomes):
+                trusted_until = monotonic() + LOG_TRUST_SECONDS
+                if await self._cluster.log_of(host) != log:
+                    # The positions may be of either log. A repeat is answered with those of the new one.
+                    raise HostError("it has changed to another log")
+            self._outbox.on_outcomes(log, outcomes)
+            self._failures = 0
+            self._trouble = ""
+            self._may_send.set()
+
+    async def _watch(self) -> None:
+        # Ticks are counted, and not seconds, so that a blocked event loop does not look like a silent host.
+        # The patience grows after every second failure, so that a cluster that is merely slow gets its time.
+        while True:
+            await self._await_work()
+            await asyncio.sleep(_TICK_SECONDS)
+            self._silent_ticks = self._silent_ticks + 1 if self._outbox.in_flight else 0
+            if self._silent_ticks > min(_PATIENCE_TICKS_MIN << min(self._failures // 2, 8), _PATIENCE_TICKS_MAX):
+                raise HostError(f"no outcome for {self._silent_ticks * _TICK_SECONDS:.0f} s")
+            self._give_up_late()
+            self._may_send.set()

@@ -1,0 +1,209 @@
+"""The plain API, whose calls block."""
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from types import TracebackType
+from typing import Any, Generic, Self, TypeVar, overload
+
+from ._append import Append, Conditions, Names, Value, encode, names_of
+from ._cluster import ClosedError
+from ._codec import JSON, Codec
+from ._consume import Consuming
+from ._follow import Following
+from ._history import Entry, History
+from ._outbox import Ticket
+from ._position import Position
+from ._reader import Start
+from ._session import Session, selection
+from ._thread import LoopThread, finish
+from ._writer import Writer
+
+T = TypeVar("T")
+
+
+@overload
+def connect(connection: str, *, timeout: float = 30) -> "Log[Any]": ...
+@overload
+def connect(connection: str, *, codec: Codec[T], timeout: float = 30) -> "Log[T]": ...
+def connect(connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30) -> "Log[Any]":
+    """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...`.
+
+    `synods://` uses TLS, and `?ca=FILE` names a private authority. A malformed string raises `InvalidRequestError`.
+    The hosts are not contacted before the first call. `timeout` says for how many seconds an append, or one request
+    of a read, is tried.
+    """
+    return Log(connection, codec, timeout)
+
+
+class Log(Generic[T]):
+    """A cluster's log, from `connect`. Threads may share it. Close it, or use it in a `with` statement."""
+
+    def __init__(self, connection: str, codec: Codec[T], timeout: float) -> None:
+        self._session = Session(connection, codec, timeout, self._start_thread)
+
+    def _start_thread(self) -> LoopThread:
+        self._thread = LoopThread()
+        return self._thread
+
+    def append(
+        self,
+        *values: T | Value[T],
+        streams: Names = (),
+        headers: Mapping[str, str] | None = None,
+        if_unchanged: Conditions | None = None,
+        key: str | None = None,
+    ) -> Position:
+        """Writes 1 to 1,000 values atomically and exactly once, and returns the position of the first.
+
+        `streams` and `headers` apply to every value. `if_unchanged` is a `History`, or a mapping from streams to
+        positions. If one of those streams has got a value since, the call raises `ConflictError`. `key` is an
+        idempotency key of your own, under which any process may repeat the append.
+
+        After the log's timeout, the call raises `NotSubmittedError` or `UnknownOutcomeError`.
+        """
+        append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
+        writer = self._session.writer
+        return writer.outcome_blocking(writer.put_blocking(encode(self._session.codec, append), is_awaited=True))
+
+    def submit(
+        self,
+        *values: T | Value[T],
+        streams: Names = (),
+        headers: Mapping[str, str] | None = None,
+        if_unchanged: Conditions | None = None,
+        key: str | None = None,
+    ) -> "Receipt":
+        """Like `append`, but does not wait for the outcome. It blocks only while too many appends have none."""
+        append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
+        writer = self._session.writer
+        return Receipt(writer, writer.put_blocking(encode(self._session.codec, append), is_awaited=False))
+
+    def flush(self) -> None:
+        """Waits until all earlier appends have an outcome, and raises the first failure that no receipt has raised."""
+        self._thread.block_on(self._session.writer.flush())
+
+    def stream(self, *names: str) -> "Stream[T]":
+        """Selects up to 16 streams. A name that ends in `*` is a prefix. No name at all selects the whole log."""
+        return Stream(self._session, selection(names))
+
+    def consumer(self, name: str, streams: Names = ()) -> "Consumer[T]":
+        """Returns a reader of the given streams, or of the whole log, whose position the log stores under `name`."""
+        return Consumer(Consuming(self._session, name, selection(names_of(streams))))
+
+    def close(self) -> None:
+        """Does what `flush` does, and then ends the connections, the followers and the consumers."""
+        self.__exit__(None, None, None)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
+        try:
+            with suppress(ClosedError):
+                self._thread.block_on(self._session.close(error))
+        finally:
+            self._thread.stop()
+
+
+class Receipt:
+    """The coming outcome of `Log.submit`."""
+
+    __slots__ = ("_ticket", "_writer")
+
+    def __init__(self, writer: Writer, ticket: Ticket) -> None:
+        self._writer = writer
+        self._ticket = ticket
+
+    def done(self) -> bool:
+        """Returns whether the append has its outcome."""
+        return self._ticket.outcome is not None
+
+    def result(self) -> Position:
+        """Waits for the outcome, and returns or raises what `append` would."""
+        return self._writer.outcome_blocking(self._ticket)
+
+
+class Stream(Generic[T]):
+    """Some streams of a log, from `Log.stream`.
+
+    `start` is a position, `"earliest"` for the oldest value that is retained, or `"latest"` for the end of the log
+    at the first request. Without it a read begins with the log, and raises `LogGoneError` if retention has dropped any
+    part of the log.
+    """
+
+    def __init__(self, session: Session[T], names: tuple[str, ...]) -> None:
+        self._session = session
+        self._names = names
+
+    def read(self, start: Start = None) -> History[T]:
+        """Reads up to the present. The result has every value whose append had returned, in any process."""
+        return finish(self._session.read(self._names, start))
+
+    def follow(self, start: Start = None, *, on_current: Callable[[], object] | None = None) -> "Follower[T]":
+        """Iterates over the values, and waits for more at the end. `on_current` is called when it has caught up."""
+        return Follower(Following(self._session, self._names, start, on_current))
+
+    def update(self, decide: Callable[[History[T]], Append[T] | None], start: Start = None) -> Position | None:
+        """Reads the streams, and writes what `decide` returns on the condition that they are unchanged.
+
+        After a conflict, `decide` is called again with the longer history, until the log's timeout has passed. A value
+        that names no stream goes into all these streams. Returns `None` if `decide` does.
+        """
+        return finish(self._session.update(self._names, decide, start))
+
+
+class Follower(Iterator[Entry[T]]):
+    """An endless iterator, for one thread. It outlasts failures of hosts, and neither skips nor repeats a value."""
+
+    def __init__(self, following: Following[T]) -> None:
+        self._following = following
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the follower has caught up. It is false again after no host has answered for the log's timeout."""
+        return self._following.is_current
+
+    @property
+    def next(self) -> Position | None:
+        """Where a new follower would continue, or `None` if that is not known yet."""
+        return self._following.next
+
+    def close(self) -> None:
+        """Ends the iteration. Any thread may call this."""
+        self._following.is_closed = True
+
+    def __next__(self) -> Entry[T]:
+        entry = finish(self._following.take())
+        if entry is None:
+            raise StopIteration
+        return entry
+
+
+class Consumer(Generic[T]):
+    """A reader whose position is stored in the log, from `Log.consumer`. A new one begins at the earliest value.
+
+    A run raises `ConflictError` if somebody else has moved the consumer, and `LogGoneError` if retention has
+    overtaken it. If your function raises, the position is stored, so that the next run begins with the same value.
+    """
+
+    def __init__(self, consuming: Consuming[T]) -> None:
+        self._consuming = consuming
+
+    def position(self) -> Position | None:
+        """Returns where the consumer continues, or `None` if it does not exist."""
+        return finish(self._consuming.position())
+
+    def for_each(self, handle: Callable[[Entry[T]], object]) -> None:
+        """Calls `handle` for each value, until `close`. After a crash, the values of the last second come again."""
+        finish(self._consuming.for_each(handle))
+
+    def process(self, step: Callable[[Entry[T]], Append[T] | None]) -> None:
+        """Like `for_each`, but writes what `step` returns exactly once, in one append with the consumer's move.
+
+        If a condition of that append fails, `step` is called again with the same value.
+        """
+        finish(self._consuming.process(step))
+
+    def close(self) -> None:
+        """Makes the run store its position and return, after the present value. Any thread may call this."""
+        self._consuming.close()

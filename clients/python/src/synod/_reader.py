@@ -1,0 +1,86 @@
+"""Reads pages of the log from whichever learner has them. The coroutines run on the cluster's event loop."""
+
+from collections.abc import Callable
+from typing import Any, Literal, TypeAlias
+
+from ._cluster import HEDGE_SECONDS, Cluster
+from ._errors import HostError, InvalidRequestError
+from ._history import Page
+from ._position import Position, instance_of, place_of, position_at
+
+Start: TypeAlias = Position | Literal["earliest", "latest"] | None
+
+_PAGE_VALUES = 2_000
+_POSITION_QUERY = {"wait": 3_000}
+
+
+def check_start(start: Start) -> None:
+    if not isinstance(start, Position) and start not in (None, "earliest", "latest"):
+        raise InvalidRequestError(f"start is {start!r}; it must be a Position, 'earliest', 'latest' or None")
+
+
+class Reader:
+    """Reads the given streams, or the whole log if there are none."""
+
+    def __init__(
+        self, cluster: Cluster, streams: tuple[str, ...], is_stopped: Callable[[], bool] = lambda: False
+    ) -> None:
+        self._cluster = cluster
+        self._streams = streams
+        self._is_stopped = is_stopped
+
+    async def end(self) -> Position:
+        """Returns a position after all that was written before the call. Only a learner with a quorum answers."""
+        return await self._cluster.ask("reads", self._end_at, is_stopped=self._is_stopped)
+
+    async def _end_at(self, host: str) -> Position:
+        point = await self._cluster.get(host, "/api/position", _POSITION_QUERY)
+        if point["instance"] == 0:
+            raise HostError("the log has not begun yet")
+        return Position(point["log"], point["instance"] + 1, 0)
+
+    async def consumer(self, name: str) -> Position | None:
+        """Returns the stored position of a consumer, after all moves that were written before the call."""
+
+        async def attempt(host: str) -> Position | None:
+            await self._end_at(host)
+            answer = await self._cluster.get(host, "/api/consumers")
+            places = (one["position"] for one in answer["consumers"] if one["name"] == name)
+            return next((position_at(answer["logId"], place) for place in places), None)
+
+        return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
+
+    async def page(self, start: Start, end: Position, wait_seconds: float = 0) -> Page:
+        """Returns the page that begins at `start`, from a learner that has reached `end`."""
+        if start is None or start == "latest":
+            # Naming the first position makes a learner refuse the read if it has dropped anything.
+            start = Position(end.log, 1, 0) if start is None else end
+        query: dict[str, Any] = {"stream": self._streams, "limit": _PAGE_VALUES, "wait": int(wait_seconds * 1_000)}
+        query |= {"from": place_of(start), "log": start.log} if isinstance(start, Position) else {"from": start}
+
+        async def attempt(host: str) -> Page:
+            page = await self._cluster.get(host, "/api/values", query)
+            if wait_seconds and not page["values"] and (why := page.get("stopped") or page.get("paused")):
+                raise HostError(why)
+            if page["logId"] != end.log:
+                # Either the cluster has changed to another log since `end`, or this learner is left in a former one.
+                if (await self._end_at(host)).log != page["logId"]:
+                    raise HostError("it is changing to another log")
+            elif page["lastInstance"] + 1 < instance_of(end):
+                raise HostError("it is behind")
+            return Page(page["values"], position_at(page["logId"], page["next"]))
+
+        hedge_seconds = wait_seconds + HEDGE_SECONDS
+        return await self._cluster.ask("reads", attempt, hedge_seconds=hedge_seconds, is_stopped=self._is_stopped)
+
+    async def read(self, start: Start) -> list[Page]:
+        """Returns one or more pages, which together reach from `start` to the present."""
+        end = await self.end()
+        pages: list[Page] = []
+        while True:
+            pages.append(await self.page(start, end))
+            start = pages[-1].next
+            if start.log != end.log:
+                end = await self.end()
+            elif start >= end:
+                return pages
