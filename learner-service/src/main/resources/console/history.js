@@ -17,13 +17,14 @@ export const streamQuery = (stream) => (stream ? `&stream=${encodeURIComponent(s
  * Reads the values before a position, or from it on.
  *
  * @return the values, the newest first; the positions at which older and newer ones continue; whether the log's beginning or its end
- *   was reached; and whether retention has dropped what came before the beginning
+ *   was reached; whether retention has dropped what came before the beginning; and why the learner has stopped or paused, if it has
  */
 export async function readPage(from, backwards, stream, isWanted) {
   const values = [];
   // What is delivered during a long search must not fall between this page and the next newer one.
   const start = from === 'latest' ? (await (await call('/api/values?from=latest')).json()).next ?? from : from;
   let next = start;
+  let complete = true;
   for (;;) {
     const answer = await call(`/api/values?limit=${PAGE - values.length}&order=${backwards ? 'newest' : 'oldest'}`
       + `&from=${encodeURIComponent(next)}${streamQuery(stream)}`);
@@ -31,6 +32,7 @@ export async function readPage(from, backwards, stream, isWanted) {
     if (!answer.ok) throw new Error(page.detail);
     values.push(...page.values);
     next = page.next;
+    complete &&= page.complete;
     const ended = backwards ? next === `${page.firstInstance}:0` : Number(next.split(':')[0]) > page.lastInstance;
     if (ended || values.length >= PAGE || !isWanted()) {
       // The values of an append come in their own order, in whichever direction the log is read.
@@ -40,9 +42,11 @@ export async function readPage(from, backwards, stream, isWanted) {
         values,
         older: backwards ? next : oldest ? `${oldest.instance}:${oldest.index}` : next,
         newer: !backwards ? next : newest ? `${newest.instance}:${newest.index + 1}` : start,
-        atBeginning: backwards ? ended : from === 'earliest',
+        atBeginning: backwards ? ended : from === 'earliest' || !complete,
         atEnd: backwards ? from === 'latest' : ended,
         dropped: page.firstInstance > 1,
+        stopped: page.stopped,
+        paused: page.paused,
       };
     }
   }

@@ -15,6 +15,8 @@ const STOPPED_REST_MILLIS = 2000;
 const $ = (id) => document.getElementById(id);
 const instanceOf = (position) => Number(position.split(':')[0]);
 const pause = (millis) => new Promise((done) => { setTimeout(done, millis); });
+const hindrance = (page) => (page.stopped ? `The learner delivers no more: ${page.stopped}`
+  : page.paused && `Nothing is delivered for now: ${page.paused}`);
 
 export class Stream {
   constructor() {
@@ -101,7 +103,7 @@ export class Stream {
       this.show();
       $('older').disabled = page.atBeginning;
       $('newer').disabled = page.atEnd;
-      this.tell();
+      this.tell(page.atEnd && hindrance(page));
       return page;
     } catch (failure) {
       if (turn.signal.aborted) return null;
@@ -143,7 +145,8 @@ export class Stream {
       }
       if (!answer.ok) throw new Error(page.detail);
       if (this.paused || signal.aborted) return;
-      await pause(page.stopped ? STOPPED_REST_MILLIS : this.take(page));
+      const restMillis = this.take(page);
+      await pause(page.stopped ? STOPPED_REST_MILLIS : restMillis);
     } catch (failure) {
       if (signal.aborted) return;
       this.tell(`Not connected: ${failure.message || 'the learner does not answer'}. Trying again.`);
@@ -170,7 +173,7 @@ export class Stream {
     this.gap = 0;
     this.next = page.next;
     this.full = full;
-    this.tell(page.stopped ? `The learner delivers no more: ${page.stopped}` : page.paused && `Nothing is delivered for now: ${page.paused}`);
+    this.tell(hindrance(page));
     return skipped ? SKIPPED_REST_MILLIS : full ? 0 : REST_MILLIS;
   }
 

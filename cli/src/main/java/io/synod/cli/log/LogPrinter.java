@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -31,6 +32,7 @@ final class LogPrinter implements LogFeed.Consumer {
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+    private static final Pattern POSITION = Pattern.compile("\\d+(:\\d+)?");
     private static final int BUSY = 429;
     private static final String PAUSED = "delivers nothing for now: ";
     /** A learner that restarts may break a connection or two. After so many in a row, something else is wrong. */
@@ -97,6 +99,8 @@ final class LogPrinter implements LogFeed.Consumer {
     void run(Progress progress) throws IOException, InterruptedException {
         while (true) {
             try {
+                // A learner that takes over before the first value may have retained another part of the log.
+                tellIfIncomplete();
                 print(progress);
                 return;
             } catch (CommandFailure e) {
@@ -128,18 +132,25 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     /**
-     * Says so if retention has dropped the log's beginning, since a part of a stream must not be taken for the whole
-     * (rule T10).
+     * Says so if the read is to begin with values that retention has dropped, since a part of the log must not be taken
+     * for the whole (rule T10). A read from a position fails instead.
      */
-    void tellIfIncomplete() {
+    private void tellIfIncomplete() {
+        String from = source.feed().from();
+        if (from.equals("latest") || POSITION.matcher(from).matches()) {
+            return;
+        }
         try {
-            if (source.learner().get("/api/values?from=latest", ANSWER_MAX).body().path("firstInstance").asLong(1)
-                    > 1) {
+            if (!source.learner().get(firstValueAt(from), ANSWER_MAX).body().path("complete").asBoolean(true)) {
                 tellIncomplete();
             }
         } catch (IOException e) {
             throw source.learner().unreachable(e);
         }
+    }
+
+    private static String firstValueAt(String from) {
+        return "/api/values?limit=1&from=" + URLEncoder.encode(from, StandardCharsets.UTF_8);
     }
 
     private void tellIncomplete() {
@@ -253,8 +264,8 @@ final class LogPrinter implements LogFeed.Consumer {
         LogFeed feed = source.feed();
         Rest.Answer answer;
         try {
-            answer = learner.get("/api/values?limit=1&from=" + URLEncoder.encode(feed.from(), StandardCharsets.UTF_8)
-                    + (feed.log().isKnown() ? "&log=" + feed.log() : ""), ANSWER_MAX);
+            answer = learner.get(firstValueAt(feed.from()) + (feed.log().isKnown() ? "&log=" + feed.log() : ""),
+                    ANSWER_MAX);
         } catch (IOException e) {
             if (!options.follow || !answered || source.hasSuccessor()) {
                 throw learner.unreachable(e);

@@ -126,9 +126,6 @@ public final class TailCommand implements Callable<Integer> {
                 printer.runBackwards(new LogPages(Learners.at(calls, List.of(first.address())), streams));
                 return;
             }
-            if (!streams.isEmpty() && begin.equals("earliest")) {
-                printer.tellIfIncomplete();
-            }
             printer.run(progress);
             if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
                 err.println("read up to " + feed.feed().from());

@@ -96,11 +96,24 @@ class LogPrinterTests {
 
     @Test
     void itPrintsJsonAsTheLearnersPagesHaveItALineAValue() throws Exception {
-        learner.sends(FIRST, END).answers(200, EMPTY_PAGE);
+        learner.answers(200, EMPTY_PAGE).sends(FIRST, END).answers(200, EMPTY_PAGE);
         assertThat(tail("earliest", false, ALL, ValueFormat.JSON)).isEqualTo("""
                 {"instance":2,"index":0,"session":"1/0","number":1,"value":"one"}
                 {"instance":2,"index":1,"session":"1/0","number":2,"value":"/w==","encoding":"base64"}
                 """);
+    }
+
+    @Test
+    void t10ItSaysWhenAReplayWasToBeginWithDroppedValues() throws Exception {
+        learner.answers(200, "{\"complete\":true}").sends(SECOND);
+        assertThat(tail("earliest", false, 1, ValueFormat.RAW)).isEqualTo("tab\there\n");
+        assertThat(err.toString()).isEmpty();
+
+        for (String from : List.of("earliest", "2020-01-01T00:00:00Z")) {
+            learner.answers(200, "{\"complete\":false}").sends(SECOND);
+            assertThat(tail(from, false, 1, ValueFormat.RAW)).isEqualTo("tab\there\n");
+        }
+        assertThat(err.toString().lines()).hasSize(2).allMatch(line -> line.contains("has dropped the beginning"));
     }
 
     @Test
@@ -134,7 +147,7 @@ class LogPrinterTests {
     @Test
     void itPassesOnWhateverPositionItIsGiven() {
         String problem = "{\"status\":400,\"detail\":\"from is 'a b'; must be an instance\"}";
-        learner.answers(400, problem).answers(400, problem);
+        learner.answers(400, problem).answers(400, problem).answers(400, problem);
         assertFails("a b", false, ExitStatus.USAGE, "from is 'a b'");
         assertThat(learner.requests()).allMatch(request -> request.endsWith("&from=a+b"));
     }

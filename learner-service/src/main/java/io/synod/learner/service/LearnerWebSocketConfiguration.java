@@ -30,8 +30,8 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
 
     @Bean
     Binding subscribeCall(Subscribers subscribers) {
-        return Handshakes.bind(ReadApi.WEB_SOCKET,
-                request -> Map.of(ValuesWebSocketHandler.SUBSCRIPTION, subscribers.admit(request.query())));
+        return Handshakes.bind(ReadApi.WEB_SOCKET, request -> Map.of(ValuesWebSocketHandler.SUBSCRIPTION,
+                subscribers.admit(request.query(), request.exchange()::setHeader)));
     }
 
     @Bean

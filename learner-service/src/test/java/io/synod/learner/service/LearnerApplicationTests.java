@@ -9,12 +9,18 @@ import io.synod.node.reading.Subscribers;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
@@ -178,12 +184,35 @@ class LearnerApplicationTests {
         HttpResponse<String> allowed =
                 send(HttpRequest.newBuilder().header("Origin", "https://console.example"), "/api/values");
         assertThat(allowed.headers().firstValue("Access-Control-Allow-Origin")).hasValue("https://console.example");
+        assertThat(allowed.headers().firstValue("Access-Control-Expose-Headers").orElse(""))
+                .contains("Synod-Complete", "Synod-Instance", "Synod-Log", "ETag");
         HttpResponse<String> foreign =
                 send(HttpRequest.newBuilder().header("Origin", "https://elsewhere.example"), "/api/values");
         assertThat(foreign.statusCode()).isEqualTo(403);
         assertThat(foreign.headers().firstValue("Content-Type")).hasValue("application/problem+json");
         assertThat(foreign.body()).contains("problem:foreign-origin", "https://elsewhere.example",
                 "paxos.learner.allowed-origins");
+    }
+
+    /** The JDK's client does not show the answer to a handshake. */
+    private List<String> handshake(String query) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(("GET /ws/values" + query + " HTTP/1.1\r\nHost: 127.0.0.1\r\n"
+                    + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                    + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1))
+                    .lines().takeWhile(line -> !line.isEmpty()).map(String::strip).toList();
+        }
+    }
+
+    @Test
+    void t10AHandshakeSaysWhetherTheReadWasToBeginWithDroppedValues() throws IOException {
+        while (log.first() == 1) {
+            append(Bytes.EMPTY);
+        }
+
+        assertThat(handshake("?from=earliest")).contains("HTTP/1.1 101", "Synod-Complete: false");
+        assertThat(handshake("?from=latest")).contains("HTTP/1.1 101").doesNotContain("Synod-Complete: false");
     }
 
     @Test

@@ -30,6 +30,8 @@ import io.synod.protocol.membership.Continuation;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.mockito.ArgumentCaptor;
 import org.mockito.InOrder;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketSession;
@@ -119,6 +122,55 @@ class SubscriberTests {
         verify(remote, timeout(20_000)).sendText("{\"next\":2,\"logId\":\"" + former + "\"}");
         log.nameLog(next);
         verify(remote, timeout(10_000)).sendText("{\"next\":2,\"logId\":\"" + next + "\"}");
+        subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
+    }
+
+    /** Begins a replay of a log whose first retained instance is 3. */
+    private Subscriber replay(Frames frames, String... streams) {
+        for (long instance = log.last() + 1; instance <= 10; instance++) {
+            log.append(Deliveries.of(instance, instance, "v"));
+        }
+        Map<String, String[]> query = new HashMap<>(Map.of("from", new String[] {"earliest"}));
+        query.put("progress", new String[] {"true"});
+        if (streams.length > 0) {
+            query.put("stream", streams);
+        }
+        when(socket.isOpen()).thenReturn(true);
+        Subscriber subscriber = new Subscriber(connection, frames, log, Subscription.of(query, log),
+                watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
+        subscriber.ponged();
+        subscriber.start(_ -> {});
+        return subscriber;
+    }
+
+    @Test
+    void t10TheFirstValueOfAReplayAloneSaysThatEarlierOnesAreDropped() throws Exception {
+        Subscriber subscriber = replay(new Frames.Json(connection, log));
+
+        ArgumentCaptor<String> sent = ArgumentCaptor.captor();
+        verify(remote, timeout(20_000).times(9)).sendText(sent.capture());
+        assertThat(sent.getAllValues().getFirst()).startsWith("{\"instance\":3,").endsWith(",\"complete\":false}");
+        assertThat(sent.getAllValues().subList(1, 9)).noneMatch(frame -> frame.contains("complete"));
+        subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
+    }
+
+    @Test
+    void t10AReplayWithoutValuesSaysWithItsProgressThatEarlierOnesAreDropped() throws Exception {
+        Subscriber subscriber = replay(new Frames.Json(connection, log), "none");
+
+        verify(remote, timeout(20_000)).sendText("{\"next\":11,\"logId\":\"" + log.logId() + "\",\"complete\":false}");
+        subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
+    }
+
+    @Test
+    void t10ABinaryReplayBeginsWithAMessageThatSaysThatEarlierValuesAreDropped() throws Exception {
+        log.nameLog(new LogId(0xE));
+        Subscriber subscriber = replay(new Frames.Binary(connection, log, Frames.TIMED_PROTOCOL));
+
+        ArgumentCaptor<ByteBuffer> sent = ArgumentCaptor.captor();
+        verify(remote, timeout(20_000).times(2)).sendBinary(sent.capture());
+        assertThat(sent.getAllValues().getFirst())
+                .isEqualTo(ByteBuffer.allocate(9).put((byte) 3).putLong(0xE).flip());
         subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
     }
 

@@ -9,7 +9,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 import static org.mockito.Mockito.withSettings;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.head;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.header;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
@@ -273,6 +275,22 @@ class ValueReadsTests {
         log.append(Deliveries.timed(Deliveries.of(15, 30, "a15"), 3_000));
 
         stream("from=1970-01-01T00:00:02Z&to=14").andExpect(content().string(line(14, 0, "a14")));
+    }
+
+    @Test
+    void t10AStreamSaysWhetherItWasToBeginWithDroppedValues() throws Exception {
+        for (String query : new String[] {"", "from=earliest&stream=none", "from=1970-01-01T00:00:00Z"}) {
+            stream(query).andExpect(status().isOk()).andExpect(header().string("Synod-Complete", "false"));
+        }
+        mvc.perform(head("/api/values").header("Accept", "application/x-ndjson"))
+                .andExpect(header().string("Synod-Complete", "false"));
+        stream("from=5").andExpect(header().doesNotExist("Synod-Complete"));
+
+        LearnerStore store = mock(LearnerStore.class);
+        when(store.read(1)).thenReturn(Deliveries.of(1, 1, "v"));
+        stored(store, 1).perform(get("/api/values").header("Accept", "application/x-ndjson"))
+                .andExpect(content().string(containsString("\"value\":\"v\"")))
+                .andExpect(header().doesNotExist("Synod-Complete"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.synod.node.http.CallServer;
 import io.synod.node.http.Exchange;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.node.reading.ReadParameters;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletRequest;
@@ -52,7 +53,8 @@ public final class CallFilter implements Filter {
         CorsConfiguration allowed = new CorsConfiguration().applyPermitDefaultValues();
         allowed.setAllowedOrigins(origins);
         allowed.setAllowedMethods(List.of("GET", "HEAD", "POST"));
-        allowed.setExposedHeaders(List.of("WWW-Authenticate", "Retry-After"));
+        allowed.setExposedHeaders(List.of("WWW-Authenticate", "Retry-After", ReadParameters.COMPLETE_HEADER,
+                "Synod-Instance", "Synod-Log", "ETag"));
         return allowed;
     }
 

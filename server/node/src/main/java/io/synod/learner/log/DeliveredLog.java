@@ -40,6 +40,12 @@ public final class DeliveredLog {
         default void time(long stamp) {}
 
         /**
+         * Says, before the first value, that the read was to begin with the earliest values, and that retention has
+         * dropped those (rule T10). It is said again if retention drops more before the read has begun.
+         */
+        default void dropped() {}
+
+        /**
          * Takes a value that has streams or headers, or is part of an append. Who does not know those sees a plain
          * value (rule T12).
          */

@@ -46,7 +46,8 @@ public final class ReadApi {
             .at(LEARNER)
             .describedAs("A page of the log, or with Accept: application/x-ndjson a line for each value: a range, or"
                     + " with follow=true the log as it grows. The last line is an object with the member problem if"
-                    + " the answer breaks off.")
+                    + " the answer breaks off. Lines have the header Synod-Complete: false if they were to begin with"
+                    + " values that retention has dropped.")
             .curl("curl '{learner}/api/values?from=1&limit=10'",
                     "curl -N -H 'Accept: application/x-ndjson' '{learner}/api/values?follow=true'",
                     "curl '{learner}/api/values?stream=booking-17&order=newest&limit=1'")
@@ -112,7 +113,9 @@ public final class ReadApi {
             .at(LEARNER)
             .describedAs("Every delivered value in order: a text frame of JSON each, or with the subprotocol"
                     + " synod.binary.v1 binary batches; those of synod.binary.v2 also have times, streams and"
-                    + " headers. docs/applications.md lists the close codes.")
+                    + " headers. If the read was to begin with values that retention has dropped, the handshake's"
+                    + " answer has the header Synod-Complete: false, and the first frame says so too."
+                    + " docs/applications.md lists the close codes.")
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
                             + " (2026-12-24T18:00:00Z), earliest or latest. By default latest.")

@@ -91,7 +91,9 @@ public final class Shapes {
 
     /** Says how far the log was searched. */
     @JsonDoc(name = "Progress")
-    public record Progress(@JsonDoc("Everything before this instance was sent") long next, String logId) {}
+    @JsonInclude(Include.NON_NULL)
+    public record Progress(@JsonDoc("Everything before this instance was sent") long next, String logId,
+            @JsonDoc(DeliveredValue.COMPLETE) @Nullable Boolean complete) {}
 
     /** A text frame that {@link SubmitApi#WEB_SOCKET} takes. */
     @JsonDoc(name = "SubmitFrame", oneOf = {ValuesToSubmit.class, AppendToSubmit.class})

@@ -89,7 +89,7 @@ final class ValueLines {
     void write(Range range, Request request) throws IOException, InterruptedException {
         if (request.isHead()) {
             // Nothing would ever be sent, so nothing would show that the client has left.
-            request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH).flush();
+            begin(request, range.start().isComplete()).flush();
             return;
         }
         if (!subscribers.enter()) {
@@ -106,6 +106,13 @@ final class ValueLines {
         }
     }
 
+    private static OutputStream begin(Request request, boolean isComplete) throws IOException {
+        if (!isComplete) {
+            request.exchange().setHeader(ReadParameters.COMPLETE_HEADER, "false");
+        }
+        return request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
+    }
+
     /** Writes one stream. */
     private final class Writer extends DeliveredValue.Maker {
 
@@ -113,6 +120,7 @@ final class ValueLines {
         private final Request request;
         private long left;
         private boolean isInAppend;
+        private boolean isComplete = true;
         private @Nullable DeliveredValue taken;
         private @Nullable OutputStream out;
 
@@ -185,10 +193,15 @@ final class ValueLines {
         private OutputStream out() throws IOException {
             OutputStream opened = out;
             if (opened == null) {
-                opened = request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
+                opened = begin(request, isComplete);
                 out = opened;
             }
             return opened;
+        }
+
+        @Override
+        public void dropped() {
+            isComplete = false;
         }
 
         @Override

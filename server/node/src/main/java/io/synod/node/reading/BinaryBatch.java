@@ -18,6 +18,9 @@ final class BinaryBatch {
     /** The first byte of a frame whose runs also have the log's time. */
     static final byte TIMED_VALUES = 2;
 
+    /** The first byte of a frame that says that retention has dropped the values that the read was to begin with. */
+    static final byte DROPPED = 3;
+
     /** A frame is sent when it has so many bytes; the last value may lead it beyond. */
     static final int FRAME_BYTES = 64 << 10;
 
@@ -38,6 +41,11 @@ final class BinaryBatch {
     /** @param isTimed whether the runs have the log's time */
     BinaryBatch(boolean isTimed) {
         this.isTimed = isTimed;
+    }
+
+    /** Returns a frame of the kind {@link #DROPPED}, ready to be read. */
+    static ByteBuffer dropped(LogId logId) {
+        return ByteBuffer.allocate(HEADER_BYTES).put(DROPPED).putLong(logId.value()).flip();
     }
 
     /** Sets the time of the instance whose values are added next. */

@@ -35,7 +35,12 @@ public record DeliveredValue(
         @JsonDoc(value = "The log's time at its instance; absent if the instance has none",
                 keywords = "'format':'date-time'") @Nullable String time,
         @JsonDoc(value = STREAMS, keywords = STREAM_BOUNDS) @Nullable List<String> streams,
-        @JsonDoc(HEADERS) @Nullable Map<String, String> headers) {
+        @JsonDoc(HEADERS) @Nullable Map<String, String> headers,
+        @JsonDoc(COMPLETE) @Nullable Boolean complete) {
+
+    /** Describes the mark on the first frame of a WebSocket in {@code openapi.json}. */
+    public static final String COMPLETE = "Only in the first frame of a WebSocket, and only as false: the read was to"
+            + " begin with values that retention has dropped";
 
     /** Describes the streams of a value in {@code openapi.json}. */
     public static final String STREAMS =
@@ -43,6 +48,12 @@ public record DeliveredValue(
     public static final String STREAM_BOUNDS = "'maxItems':8,'items':{'type':'string','minLength':1,'maxLength':255}";
     /** Describes the headers of a value in {@code openapi.json}. */
     public static final String HEADERS = "Names and texts have at most 4,096 bytes of UTF-8 together";
+
+    /** Returns this value as the first after dropped ones. */
+    DeliveredValue afterDrop() {
+        return new DeliveredValue(instance, index, session, number, value, encoding, logId, time, streams, headers,
+                false);
+    }
 
     /** Turns what a read of the log finds into such values. Not for several threads. */
     public abstract static class Maker implements DeliveredLog.ValueConsumer {
@@ -97,7 +108,7 @@ public record DeliveredValue(
             }
             return new DeliveredValue(instance, index, session.toString(), number, text, encoding, logId(), time,
                     labels.streams().isEmpty() ? null : labels.streams(),
-                    labels.headers().isEmpty() ? null : labels.headers());
+                    labels.headers().isEmpty() ? null : labels.headers(), null);
         }
     }
 }

@@ -40,6 +40,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         private final DeliveredLog log;
         private LogId logId = LogId.UNKNOWN;
         private String logText = LogId.UNKNOWN.toString();
+        private boolean tellsOfDrop;
 
         public Json(SubscriberSocket remote, DeliveredLog log) {
             this.remote = remote;
@@ -51,10 +52,20 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             return logText();
         }
 
+        /**
+         * The news goes with the first frame, and gets no frame of its own. Readers take a frame without a value for
+         * the end of their replay.
+         */
+        @Override
+        public void dropped() {
+            tellsOfDrop = true;
+        }
+
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
             try {
-                remote.sendText(RecordJson.text(value));
+                remote.sendText(RecordJson.text(tellsOfDrop ? value.afterDrop() : value));
+                tellsOfDrop = false;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -76,7 +87,9 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
         @Override
         public void progress(long next) throws IOException {
-            remote.sendText("{\"next\":" + next + ",\"logId\":\"" + logText() + "\"}");
+            remote.sendText("{\"next\":" + next + ",\"logId\":\"" + logText()
+                    + (tellsOfDrop ? "\",\"complete\":false}" : "\"}"));
+            tellsOfDrop = false;
         }
     }
 
@@ -138,6 +151,15 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             ByteBuffer frame = batch.take();
             if (frame != null) {
                 remote.sendBinary(frame);
+            }
+        }
+
+        @Override
+        public void dropped() {
+            try {
+                remote.sendBinary(BinaryBatch.dropped(log.logId()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
 

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadParameters {
 
+    /** An answer that is no page has this header, with the value false, where a page would not be complete. */
+    public static final String COMPLETE_HEADER = "Synod-Complete";
+
     /** What {@link #start} understands. */
     static final String FROM_ALLOWED =
             LogPosition.ALLOWED + ", or a time such as 2026-12-24T18:00:00Z, or earliest, or latest";
@@ -180,14 +183,22 @@ public final class ReadParameters {
      */
     public record Start(LogPosition position, boolean earliest, @Nullable StreamFilter streams, Selection selection) {
 
+        /** Returns false if the read was to begin with values that retention had dropped when it was asked for. */
+        public boolean isComplete() {
+            return !earliest || position.instance() <= 1;
+        }
+
         /**
-         * Reads from the start on.
+         * Reads from the start on, and tells the consumer if the earliest values are dropped.
          *
          * @throws PositionGoneException if the position is not retained any more
          */
         public LogPosition read(DeliveredLog log, int valuesMax, long bytesMax, DeliveredLog.ValueConsumer consumer) {
             LogPosition from = position;
             while (true) {
+                if (earliest && from.instance() > 1) {
+                    consumer.dropped();
+                }
                 try {
                     return log.read(from, valuesMax, bytesMax, selection, consumer);
                 } catch (PositionGoneException e) {

@@ -239,6 +239,11 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         frames.time(millis);
     }
 
+    @Override
+    public void dropped() {
+        frames.dropped();
+    }
+
     private void close(int code, String reason) {
         try {
             socket.close(code, reason);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -76,6 +77,15 @@ public final class Subscribers implements AutoCloseable {
         if (count() >= max) {
             throw ProblemException.unavailable(ProblemType.OVERLOADED,
                     "there are " + max + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
+        }
+        return subscription;
+    }
+
+    /** As {@link #admit(Map)}, and sets the headers of the handshake's answer. */
+    public Subscription admit(Map<String, String[]> query, BiConsumer<String, String> headers) {
+        Subscription subscription = admit(query);
+        if (!subscription.start().isComplete()) {
+            headers.accept(ReadParameters.COMPLETE_HEADER, "false");
         }
         return subscription;
     }

@@ -65,7 +65,7 @@ final class ServerWebSocket implements SubscriberSocket {
             throws IOException, InterruptedException {
         SocketExchange exchange = (SocketExchange) request.exchange();
         String key = Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"));
-        Subscription subscription = subscribers.admit(request.query());
+        Subscription subscription = subscribers.admit(request.query(), exchange::setHeader);
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
                 .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
         if (protocol != null) {
