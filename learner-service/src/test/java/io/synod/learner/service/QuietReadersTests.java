@@ -117,6 +117,18 @@ class QuietReadersTests {
         return client.frames;
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {PAGE, LINES})
+    void whoWaitsFromAFutureTimeGetsNothingEarlier(String accept) throws Exception {
+        Future<String> answer = request(accept,
+                "from=1970-01-01T00:00:02Z&limit=1&" + (accept.equals(PAGE) ? "wait=20000" : "follow=true"));
+
+        log.append(Deliveries.timed(Deliveries.of(1, 1, "early"), 1_999));
+        log.append(Deliveries.timed(Deliveries.of(2, 2, "in time"), 2_000));
+
+        assertThat(answer.get()).contains("in time").doesNotContain("early");
+    }
+
     @Test
     void aValueWakesOnlyTheWebSocketsOfItsStreamAndTheyReadOnlyThatValue() throws Exception {
         List<BlockingQueue<String>> quiet = new ArrayList<>();

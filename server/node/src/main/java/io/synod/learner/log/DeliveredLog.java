@@ -357,10 +357,12 @@ public final class DeliveredLog {
                 instancesLeft > 0 && lookedAt < BYTES_A_READ ? following(instance, valuesLeft < valuesMax) : null) {
             instancesLeft--;
             lookedAt += delivered.batch().length();
-            consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
+            long stamp = LogEntry.Timestamp.stampOf(delivered.batch());
+            consumer.time(stamp);
+            boolean isAdmitted = selection.admits(LogEntry.Timestamp.millisOf(stamp));
             boolean isInAppend = false;
             for (Run run : delivered.runs()) {
-                if (run.firstIndex() + run.count() <= skipped) {
+                if (!isAdmitted || run.firstIndex() + run.count() <= skipped) {
                     continue;
                 }
                 int index = run.firstIndex();

@@ -12,6 +12,15 @@ public interface Selection {
     /** @param value null for a plain value */
     boolean matches(@Nullable LabeledValue value);
 
+    /**
+     * Returns whether the next instance of a forward read may have wanted values.
+     *
+     * @param millis the instance's time, in milliseconds since 1970; 0 if it has none
+     */
+    default boolean admits(long millis) {
+        return true;
+    }
+
     /** Returns the first instance from this one on that may have a wanted value. It may lie beyond the log's end. */
     default long firstFrom(long instance) {
         return instance;

@@ -5,6 +5,7 @@ import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogTimes;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.log.Selection;
+import io.synod.learner.log.SelectionSince;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.StreamFilter;
@@ -84,9 +85,11 @@ public final class ReadParameters {
 
     /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
     private Start startAt(long millis, DeliveredLog log, @Nullable StreamFilter streams, Selection selection) {
+        long last = log.last();
         LogTimes.Crossing crossing = log.times().find(millis);
         long instance = isNewestFirst() ? crossing.end() : crossing.first();
-        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), streams, selection);
+        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), streams,
+                crossing.end() > last ? new SelectionSince(selection, millis) : selection);
     }
 
     private static long millisOf(String time) {

@@ -65,6 +65,20 @@ class ReadsByTimeTests {
                 .extracting(DeliveredValue::time).containsExactly(null, time(30)[0]);
     }
 
+    @Test
+    void aReadFromATimeThatTheLogHasNotReachedGetsNothingEarlierAndThenEverything() {
+        DeliveredLog log = new DeliveredLog(16, Long.MAX_VALUE);
+        append(log, 10);
+        ReadParameters.Start start = Subscription.of(Map.of("from", time(50)), log).start();
+        LongStream.of(20, UNTIMED, 49, 50, 48, 60).forEach(millis -> append(log, millis));
+
+        List<Long> read = new ArrayList<>();
+        LogPosition next = start.read(log, 100, Long.MAX_VALUE, (instance, _, _, _, _) -> read.add(instance));
+
+        assertThat(read).as("the value without a time, and all from the time on").containsExactly(3L, 5L, 6L, 7L);
+        assertThat(next).isEqualTo(LogPosition.atStartOf(8));
+    }
+
     /** Instance i has the time 10 i or no time, in every combination. */
     @Test
     void everyShortLogIsReadRightAtEveryTimeInBothDirections() throws InterruptedException {
