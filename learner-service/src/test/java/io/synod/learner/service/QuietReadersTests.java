@@ -58,8 +58,8 @@ class QuietReadersTests {
     private final DeliveredLog log = new DeliveredLog(16, 1_000_000);
     private final LogWatch watch = new LogWatch(log);
     private final Subscribers subscribers = new Subscribers(log, watch, 1_000);
-    private final MockMvc mvc =
-            MockService.of(new Binding(ReadApi.VALUES, new ValueReads(log, subscribers, new PageRooms(4))));
+    private final MockMvc mvc = MockService
+            .of(new Binding(ReadApi.VALUES, new ValueReads(log, subscribers, new PageRooms(4), ValueReads.IDLE)));
     /** Counts the values that readers have compared with their filters. */
     private final AtomicInteger examined = new AtomicInteger();
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();

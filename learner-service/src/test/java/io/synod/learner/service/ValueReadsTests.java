@@ -50,7 +50,7 @@ class ValueReadsTests {
     private final MockMvc mvc = mvc(log, subscribers);
 
     private MockMvc mvc(DeliveredLog of, Subscribers readers) {
-        return MockService.of(new Binding(ReadApi.VALUES, new ValueReads(of, readers, rooms)));
+        return MockService.of(new Binding(ReadApi.VALUES, new ValueReads(of, readers, rooms, ValueReads.IDLE)));
     }
 
     @AfterEach

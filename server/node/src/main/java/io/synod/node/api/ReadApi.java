@@ -106,7 +106,7 @@ public final class ReadApi {
                     DAMAGED)
             .withMembers("{'damagedInstance':42}")
             .handledBy(served -> new ValueReads(served.learner().log(), served.subscribers(),
-                    new PageRooms(PageRooms.USUAL)));
+                    new PageRooms(PageRooms.USUAL), ValueReads.IDLE));
 
     /** Each server binds this call to its own WebSocket. */
     public static final Call WEB_SOCKET = new Call("GET", "/ws/values", "subscribe", "Subscribe by WebSocket")

@@ -21,7 +21,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +36,13 @@ final class ValueLines {
     private static final int INSUFFICIENT_STORAGE = 507;
     private static final int VALUES_A_READ = 1_000;
     private static final long BYTES_A_READ = 1 << 20;
-    /** After at most this time without a value an empty line is written, which fails if the client has left. */
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final DeliveredLog log;
     private final Subscribers subscribers;
+    private final long idleNanos;
 
-    ValueLines(DeliveredLog log, Subscribers subscribers) {
+    ValueLines(DeliveredLog log, Subscribers subscribers, long idleNanos) {
+        this.idleNanos = idleNanos;
         this.log = log;
         this.subscribers = subscribers;
     }
@@ -119,6 +118,7 @@ final class ValueLines {
         private final Range range;
         private final Request request;
         private long left;
+        private long writtenNanos = System.nanoTime();
         private boolean isInAppend;
         private boolean isComplete = true;
         private @Nullable DeliveredValue taken;
@@ -149,12 +149,19 @@ final class ValueLines {
         private void write(LogWatch.Follower follower) throws IOException, InterruptedException {
             LogPosition position = range.start().read(log, VALUES_A_READ, BYTES_A_READ, this);
             String end = null;
+            long quietNanosMax = follower.spread(idleNanos);
             while (left > 0 && position.instance() <= range.to() && end == null) {
+                // Instances without a wanted value may wake the reader all the time, so only the clock can tell.
+                if (System.nanoTime() - writtenNanos >= quietNanosMax) {
+                    out().write('\n');
+                    out().flush();
+                    writtenNanos = System.nanoTime();
+                }
                 if (position.instance() <= log.last()) {
                     LogWatch.letOthersRead();
                 } else {
                     out().flush();
-                    LogPosition more = follower.await(position, follower.spread(IDLE_NANOS));
+                    LogPosition more = follower.await(position, writtenNanos + quietNanosMax - System.nanoTime());
                     requireSameLog();
                     end = ended(follower);
                     String paused = log.paused();
@@ -163,9 +170,6 @@ final class ValueLines {
                                 ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
                                 : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
                         return;
-                    }
-                    if (more == null && end == null) {
-                        out().write('\n');
                     }
                     position = more == null ? follower.passed(position) : more;
                 }
@@ -233,6 +237,7 @@ final class ValueLines {
                 OutputStream to = out();
                 to.write(line.getBytes(StandardCharsets.UTF_8));
                 to.write('\n');
+                writtenNanos = System.nanoTime();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

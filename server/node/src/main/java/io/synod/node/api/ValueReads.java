@@ -9,20 +9,25 @@ import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.Subscribers;
 import io.synod.node.reading.ValuePages;
 import java.io.IOException;
+import java.time.Duration;
 
 /** Answers {@link ReadApi#VALUES} with a page, or with lines if the caller accepts NDJSON. */
 public final class ValueReads implements Handler {
+
+    /** The longest time for which a stream writes nothing. Only a write shows that the client has left. */
+    public static final Duration IDLE = Duration.ofSeconds(15);
 
     private final DeliveredLog log;
     private final ValuePages pages;
     private final PageRooms rooms;
     private final ValueLines lines;
 
-    public ValueReads(DeliveredLog log, Subscribers subscribers, PageRooms rooms) {
+    /** @param idle after at most this time without a value, a stream writes an empty line */
+    public ValueReads(DeliveredLog log, Subscribers subscribers, PageRooms rooms, Duration idle) {
         this.log = log;
         this.pages = new ValuePages(log, subscribers.watch());
         this.rooms = rooms;
-        this.lines = new ValueLines(log, subscribers);
+        this.lines = new ValueLines(log, subscribers, idle.toNanos());
     }
 
     @Override
