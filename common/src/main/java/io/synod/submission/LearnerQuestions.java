@@ -10,34 +10,45 @@ import io.synod.submission.LearnerAnswer.Denied;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses which learners are asked about streams, and draws one conclusion from their answers. An <em>inquiry</em> is
- * the series of questions that one call needs. An inquiry asks one learner at a time.
+ * the series of questions that one call needs. No inquiry waits for a learner while another could answer.
  */
 @Deterministic
 final class LearnerQuestions {
 
-    private record Question(Inquiry inquiry, StreamCalls learner) {}
+    /** After one learner has confirmed streams, the others have so long to object. */
+    static final long OBJECTIONS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Question(Inquiry inquiry, StreamCalls learner, long askedNanos, boolean isLate) {}
 
     private final Supplier<? extends List<? extends StreamCalls>> learners;
     private final RandomGenerator random;
     private final SubmissionRules rules;
+    private final LongSupplier nowNanos;
     private final Consumer<SubmissionEffect> effects;
     private final TreeMap<Long, Question> unanswered = new TreeMap<>();
+    /** The inquiries of which a learner has confirmed streams, by the number of their reminder. */
+    private final TreeMap<Long, LevelInquiry> confirming = new TreeMap<>();
+    private final Hedging hedging = new Hedging();
     private long lastNumber;
 
     LearnerQuestions(Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random,
-            SubmissionRules rules, Consumer<SubmissionEffect> effects) {
+            SubmissionRules rules, LongSupplier nowNanos, Consumer<SubmissionEffect> effects) {
         this.learners = learners;
         this.random = random;
         this.rules = rules;
+        this.nowNanos = nowNanos;
         this.effects = effects;
     }
 
@@ -47,8 +58,8 @@ final class LearnerQuestions {
     }
 
     /**
-     * Asks the learners in turn to check an append's conditions, and the positions of the consumers that the append
-     * moves. If one learner no longer retains a position, the other learners are asked too.
+     * Asks a learner to check an append's conditions, and the positions of the consumers that the append moves. The
+     * next learner is asked too if that one fails, is late, or no longer retains a position.
      */
     void check(LogId log, AtomicAppend append, Consumer<Conclusive> then) {
         new CheckInquiry(log, append.withoutValues(), then).begin(this::inOrderOfChecking);
@@ -58,15 +69,31 @@ final class LearnerQuestions {
     private List<StreamCalls> inOrderOfChecking() {
         List<StreamCalls> all = new ArrayList<>(learners.get());
         Collections.rotate(all, random.nextInt(Math.max(1, all.size())));
-        return all;
+        all.sort(Comparator.comparing(learner -> !learner.isInThisProcess()));
+        return hedging.inOrder(all);
     }
 
     void onAnswer(long number, LearnerAnswer answer) {
         Question question = unanswered.get(number);
         if (question != null) {
-            question.inquiry.onAnswer(question.learner, answer);
+            if (question.isLate) {
+                hedging.onLateEnded(question.learner);
+            }
+            question.inquiry.take(question, answer);
             // The question is removed last, so that failAll still ends its inquiry if the code above throws.
             unanswered.remove(number);
+        }
+    }
+
+    void onReminder(long number) {
+        LevelInquiry confirmed = confirming.remove(number);
+        Question question = unanswered.get(number);
+        if (confirmed != null) {
+            confirmed.conclude();
+        } else if (question != null && !question.inquiry.hasEnded) {
+            unanswered.put(number, new Question(question.inquiry, question.learner, question.askedNanos, true));
+            hedging.onLate(question.learner);
+            question.inquiry.askMore();
         }
     }
 
@@ -74,22 +101,27 @@ final class LearnerQuestions {
     void failAll(Denied why) {
         unanswered.values().forEach(question -> question.inquiry.end(why));
         unanswered.clear();
+        confirming.clear();
     }
 
     private abstract class Inquiry {
-        private final ArrayDeque<StreamCalls> unasked = new ArrayDeque<>();
+
+        final ArrayDeque<StreamCalls> unasked = new ArrayDeque<>();
         private final Consumer<Conclusive> then;
-        private boolean hasEnded;
+        int open;
+        boolean hasEnded;
 
         Inquiry(Consumer<Conclusive> then) {
             this.then = then;
         }
 
-        abstract SubmissionEffect.Ask question(long number, StreamCalls learner);
+        /** Asks one or more of the learners that were not asked yet, if there are any. */
+        abstract void askMore();
 
-        abstract void onAnswer(StreamCalls learner, LearnerAnswer answer);
+        abstract void onAnswer(Question question, LearnerAnswer answer);
 
-        abstract void onAllAsked();
+        /** Ends the inquiry with what the learners have said so far. */
+        abstract void conclude();
 
         final void begin(Supplier<? extends List<? extends StreamCalls>> inOrder) {
             try {
@@ -99,18 +131,32 @@ final class LearnerQuestions {
                 end(new LearnerAnswer.Thrown(e));
                 return;
             }
-            askNext();
+            goOn();
         }
 
-        final void askNext() {
-            StreamCalls learner = unasked.pollFirst();
-            if (learner == null) {
-                onAllAsked();
-            } else {
-                lastNumber++;
-                unanswered.put(lastNumber, new Question(this, learner));
-                effects.accept(question(lastNumber, learner));
+        final void take(Question question, LearnerAnswer answer) {
+            open--;
+            if (!hasEnded) {
+                onAnswer(question, answer);
             }
+            if (!hasEnded) {
+                goOn();
+            }
+        }
+
+        private void goOn() {
+            askMore();
+            if (open == 0) {
+                conclude();
+            }
+        }
+
+        /** Records a question to a learner, and returns its number. */
+        final long open(StreamCalls learner) {
+            open++;
+            lastNumber++;
+            unanswered.put(lastNumber, new Question(this, learner, nowNanos.getAsLong(), false));
+            return lastNumber;
         }
 
         final void end(Conclusive answer) {
@@ -122,6 +168,7 @@ final class LearnerQuestions {
     }
 
     private final class LevelInquiry extends Inquiry {
+
         private final Runnable confirmed;
         private boolean isAnswered;
         private String silent = "";
@@ -132,26 +179,29 @@ final class LearnerQuestions {
         }
 
         @Override
-        SubmissionEffect.Ask question(long number, StreamCalls learner) {
-            return new SubmissionEffect.AskLevel(number, learner);
+        void askMore() {
+            for (StreamCalls learner = unasked.poll(); learner != null; learner = unasked.poll()) {
+                effects.accept(new SubmissionEffect.AskLevel(open(learner), learner));
+            }
         }
 
         @Override
-        void onAnswer(StreamCalls learner, LearnerAnswer answer) {
+        void onAnswer(Question question, LearnerAnswer answer) {
             switch (answer) {
-                case LearnerAnswer.Level(int level) -> onLevel(learner, level);
-                case LearnerAnswer.Silent(String why) -> {
-                    silent = learner + ": " + why;
-                    askNext();
-                }
+                case LearnerAnswer.Level(int level) -> onLevel(question.learner, level);
+                case LearnerAnswer.Silent(String why) -> silent = question.learner + ": " + why;
                 case Conclusive failure -> end(failure);
             }
         }
 
         private void onLevel(StreamCalls learner, int level) {
             if (rules.hasStreams(level)) {
+                if (!isAnswered && open > 0) {
+                    lastNumber++;
+                    confirming.put(lastNumber, this);
+                    effects.accept(new SubmissionEffect.Remind(lastNumber, OBJECTIONS_NANOS));
+                }
                 isAnswered = true;
-                askNext();
             } else {
                 end(new Denied(Obstacle.NOT_UPGRADED,
                         (level == 0 ? learner + " is of a version without streams"
@@ -161,8 +211,9 @@ final class LearnerQuestions {
         }
 
         @Override
-        void onAllAsked() {
-            if (isAnswered) {
+        void conclude() {
+            if (isAnswered && !hasEnded) {
+                hasEnded = true;
                 confirmed.run();
             } else {
                 end(new Denied(Obstacle.UNAVAILABLE,
@@ -185,40 +236,42 @@ final class LearnerQuestions {
         }
 
         @Override
-        SubmissionEffect.Ask question(long number, StreamCalls learner) {
-            return new SubmissionEffect.AskCheck(number, learner, log, append);
+        void askMore() {
+            StreamCalls learner = unasked.poll();
+            if (learner != null) {
+                long number = open(learner);
+                effects.accept(new SubmissionEffect.AskCheck(number, learner, log, append));
+                if (!unasked.isEmpty()) {
+                    effects.accept(new SubmissionEffect.Remind(number, hedging.waitNanos()));
+                }
+            }
         }
 
         @Override
-        void onAnswer(StreamCalls learner, LearnerAnswer answer) {
+        void onAnswer(Question question, LearnerAnswer answer) {
             switch (answer) {
-                case LearnerAnswer.Found found -> onFound(learner, found);
-                case LearnerAnswer.Silent(String why) -> skip(learner, why);
+                case LearnerAnswer.Found found -> onFound(question, found);
+                case LearnerAnswer.Silent(String why) -> silent = question.learner + ": " + why;
                 case Conclusive failure -> end(failure);
                 case LearnerAnswer.Level level -> throw new IllegalArgumentException(level + " answers no check");
             }
         }
 
-        private void onFound(StreamCalls learner, LearnerAnswer.Found found) {
+        private void onFound(Question question, LearnerAnswer.Found found) {
             AppendFindings findings = found.findings();
             if (findings.conditions().size() != append.conditions().size()
                     || findings.consumers().size() != append.moves().size()) {
-                skip(learner, "its answer does not fit the question");
+                silent = question.learner + ": its answer does not fit the question";
             } else if (findings.conditions().stream().anyMatch(rules::isGone)) {
                 lacking = found;
-                askNext();
             } else {
+                hedging.onAnswered(nowNanos.getAsLong() - question.askedNanos);
                 end(found);
             }
         }
 
-        private void skip(StreamCalls learner, String why) {
-            silent = learner + ": " + why;
-            askNext();
-        }
-
         @Override
-        void onAllAsked() {
+        void conclude() {
             end(lacking != null ? lacking
                     : new Denied(Obstacle.UNAVAILABLE,
                             "no learner answers about streams and consumers (" + silent + ")"));

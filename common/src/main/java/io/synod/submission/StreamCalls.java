@@ -42,6 +42,11 @@ public interface StreamCalls {
      */
     AppendFindings check(LogId log, AtomicAppend append) throws IOException, InterruptedException, ImpossibleException;
 
+    /** Returns whether the learner runs in the caller's process. Such a learner is asked first. */
+    default boolean isInThisProcess() {
+        return false;
+    }
+
     /** Asks a learner on the calling thread, and waits for the answer. */
     static LearnerAnswer ask(SubmissionEffect.Ask question) {
         try {

@@ -4,8 +4,8 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
 
 /**
- * Something that the host of a {@link SubmissionMachine} must do: tell a caller a result, or ask a learner. The
- * {@code caller} of an effect is the object that the host passed with the call.
+ * Something that the host of a {@link SubmissionMachine} must do: tell a caller a result, ask a learner, or set a
+ * timer. The {@code caller} of an effect is the object that the host passed with the call.
  */
 public sealed interface SubmissionEffect {
 
@@ -32,6 +32,9 @@ public sealed interface SubmissionEffect {
      * A call of {@link SubmissionMachine#check} has ended, or a call of {@link SubmissionMachine#clear} has failed.
      */
     record Answered(Object caller, LearnerAnswer.Conclusive answer) implements SubmissionEffect {}
+
+    /** The host must pass the number to {@link SubmissionMachine#onReminder} once, after the given time. */
+    record Remind(long number, long afterNanos) implements SubmissionEffect {}
 
     /** A question to a learner. The host must pass exactly one answer to {@link SubmissionMachine#onAnswer}. */
     sealed interface Ask extends SubmissionEffect {

@@ -61,7 +61,7 @@ public final class SubmissionMachine {
         this.presentLog = presentLog;
         this.clearance = new Clearance(rules);
         this.calls = new OutstandingCalls(client, rules, this::onValuesEnded);
-        this.questions = new LearnerQuestions(learners, random, rules, effects::addLast);
+        this.questions = new LearnerQuestions(learners, random, rules, () -> inputNanos, effects::addLast);
         this.appends = new AppendAttempts(client, calls, questions, rules, () -> inputNanos, effects::addLast);
     }
 
@@ -171,6 +171,12 @@ public final class SubmissionMachine {
     public void onAnswer(long number, LearnerAnswer answer, long nowNanos) {
         inputNanos = nowNanos;
         questions.onAnswer(number, answer);
+    }
+
+    /** Says that the time of the {@link SubmissionEffect.Remind} with the given number has passed. */
+    public void onReminder(long number, long nowNanos) {
+        inputNanos = nowNanos;
+        questions.onReminder(number);
     }
 
     /** Takes an output of the lane. This method submits nothing, so the host may call it while a round ends. */

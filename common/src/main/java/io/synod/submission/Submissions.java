@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -104,11 +105,12 @@ public final class Submissions implements OutputSink {
         }
     }
 
-    /** The answer of a learner. A call depends on the answer, so the answer is offered until the loop takes it. */
-    private record Reply(long number, LearnerAnswer answer, Consumer<Arrival> queue) implements Arrival {
+    /** A learner's answer, or a reminder. A call depends on it, so it is offered until the loop takes it. */
+    private record Reply(LongConsumer input, Consumer<Arrival> queue) implements Arrival {
+
         @Override
         public void handTo(SubmissionMachine machine, long nowNanos) {
-            machine.onAnswer(number, answer, nowNanos);
+            input.accept(nowNanos);
         }
 
         @Override
@@ -124,7 +126,7 @@ public final class Submissions implements OutputSink {
     private final SubmissionMachine machine;
     private final EventLoop loop;
     private final Supplier<LogId> presentLog;
-    private final Executor asking;
+    private final Function<StreamCalls, Executor> asking;
     private final RequestTurns turns = new RequestTurns(this::submit);
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
@@ -136,7 +138,7 @@ public final class Submissions implements OutputSink {
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners) {
         this(client, loop, deadlineNanos, presentLog, learners,
-                question -> Thread.ofVirtual().name("synod-question").start(question));
+                learner -> question -> Thread.ofVirtual().name("synod-question").start(question));
     }
 
     /**
@@ -145,10 +147,11 @@ public final class Submissions implements OutputSink {
      * @param deadlineNanos for how long the conditions of a refused append are brought up to date
      * @param presentLog gives the log that the client's node is in, on any thread
      * @param learners gives the learners that are asked about streams. It runs on the loop's thread, and must not block
-     * @param asking runs the calls to those learners, which wait for their answers
+     * @param asking gives what runs the calls to a learner, which wait for their answers. The calls to one learner must
+     *     not wait for those to another
      */
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
-            Supplier<? extends List<? extends StreamCalls>> learners, Executor asking) {
+            Supplier<? extends List<? extends StreamCalls>> learners, Function<StreamCalls, Executor> asking) {
         this.machine = new SubmissionMachine(ClientLane.of(client, 0), deadlineNanos, presentLog, learners,
                 new SplittableRandom());
         this.loop = loop;
@@ -244,7 +247,7 @@ public final class Submissions implements OutputSink {
 
     /**
      * Checks that the cluster supports streams (rule T12). Until support is confirmed for the present log, each call
-     * waits for the answers of all learners.
+     * waits for a learner's answer, and up to a second more for the other learners.
      *
      * @throws ImpossibleException if the cluster does not support streams, or no learner answers
      */
@@ -380,17 +383,24 @@ public final class Submissions implements OutputSink {
                 case SubmissionEffect.Cleared cleared -> ((WaitingCall) cleared.caller()).end.add(cleared);
                 case SubmissionEffect.Answered answered -> ((WaitingCall) answered.caller()).end.add(answered);
                 case SubmissionEffect.Ask question -> ask(question);
+                case SubmissionEffect.Remind remind -> remind(remind);
             }
         }
     }
 
+    private void remind(SubmissionEffect.Remind remind) {
+        CompletableFuture.delayedExecutor(remind.afterNanos(), TimeUnit.NANOSECONDS, Runnable::run).execute(
+                () -> queue(new Reply(nowNanos -> machine.onReminder(remind.number(), nowNanos), this::queue)));
+    }
+
     private void ask(SubmissionEffect.Ask question) {
-        asking.execute(() -> {
+        asking.apply(question.learner()).execute(() -> {
             LearnerAnswer answer = new LearnerAnswer.Silent("the thread that asked has failed");
             try {
                 answer = StreamCalls.ask(question);
             } finally {
-                queue(new Reply(question.number(), answer, this::queue));
+                LearnerAnswer given = answer;
+                queue(new Reply(nowNanos -> machine.onAnswer(question.number(), given, nowNanos), this::queue));
             }
         });
     }

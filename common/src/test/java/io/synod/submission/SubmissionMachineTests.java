@@ -29,6 +29,7 @@ import io.synod.submission.SubmissionEffect.AppendEnded;
 import io.synod.submission.SubmissionEffect.Ask;
 import io.synod.submission.SubmissionEffect.AskCheck;
 import io.synod.submission.SubmissionEffect.Cleared;
+import io.synod.submission.SubmissionEffect.Remind;
 import io.synod.submission.SubmissionEffect.ValuesEnded;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,6 +60,8 @@ class SubmissionMachineTests {
         private Place consumer = Place.NOWHERE;
         private int consumerCount;
         private int levelsAsked;
+        private String name = "learner 0";
+        private boolean isOwn;
 
         @Override
         public int streamLevel() throws IOException {
@@ -83,8 +86,13 @@ class SubmissionMachineTests {
         }
 
         @Override
+        public boolean isInThisProcess() {
+            return isOwn;
+        }
+
+        @Override
         public String toString() {
-            return "learner 0";
+            return name;
         }
     }
 
@@ -116,7 +124,7 @@ class SubmissionMachineTests {
         for (SubmissionEffect effect = machine.nextEffect(); effect != null; effect = machine.nextEffect()) {
             if (effect instanceof Ask ask) {
                 machine.onAnswer(ask.number(), StreamCalls.ask(ask), nowNanos);
-            } else {
+            } else if (!(effect instanceof Remind)) {
                 others.add(effect);
             }
         }
@@ -358,6 +366,78 @@ class SubmissionMachineTests {
         assertThat(submit(null, CONFLICT, DECIDED)).isEqualTo(HELD);
         other.isSilent = true;
         isImpossible(submit(null, CONFLICT), Obstacle.GONE, "retained only from 9:1");
+    }
+
+    /** Makes the first learner this process's own, and returns a second one. */
+    private FakeLearner addDistantLearner() {
+        learner.isOwn = true;
+        FakeLearner distant = new FakeLearner();
+        distant.name = "learner 1";
+        learners.addFirst(distant);
+        return distant;
+    }
+
+    private List<SubmissionEffect> check() {
+        machine.check("a", LOG, append(null).append(), nowNanos);
+        return effects();
+    }
+
+    private List<SubmissionEffect> answer(SubmissionEffect question) {
+        machine.onAnswer(((Ask) question).number(), StreamCalls.ask((Ask) question), nowNanos);
+        return effects();
+    }
+
+    private List<SubmissionEffect> remind(SubmissionEffect reminder) {
+        nowNanos += ((Remind) reminder).afterNanos();
+        machine.onReminder(((Remind) reminder).number(), nowNanos);
+        return effects();
+    }
+
+    private static StreamCalls askedBy(List<SubmissionEffect> effects) {
+        return ((Ask) effects.getFirst()).learner();
+    }
+
+    @Test
+    void theOwnLearnerIsAskedFirstAndAloneWhileItAnswers() {
+        var _ = addDistantLearner();
+        for (int i = 0; i < 20; i++) {
+            List<SubmissionEffect> asked = check();
+            assertThat(askedBy(asked)).isSameAs(learner);
+            assertThat(answer(asked.getFirst())).singleElement().isInstanceOf(Answered.class);
+            assertThat(remind(asked.getLast())).isEmpty();
+        }
+    }
+
+    @Test
+    void aLearnerThatHangsIsOvertakenAndThenAskedLastUntilItsQuestionEnds() {
+        FakeLearner distant = addDistantLearner();
+        List<SubmissionEffect> hung = check();
+        List<SubmissionEffect> second = remind(hung.getLast());
+        assertThat(nowNanos).isEqualTo(Hedging.WAIT_NANOS_MIN);
+        assertThat(askedBy(second)).isSameAs(distant);
+        assertThat(answer(second.getFirst())).singleElement().isInstanceOf(Answered.class);
+        assertThat(askedBy(check())).isSameAs(distant);
+        assertThat(answer(hung.getFirst())).isEmpty();
+        assertThat(askedBy(check())).isSameAs(learner);
+    }
+
+    @Test
+    void aSlowLearnerStillCountsWhenTheOtherFailsAndTheNextWaitIsLonger() {
+        addDistantLearner().isSilent = true;
+        List<SubmissionEffect> slow = check();
+        assertThat(answer(remind(slow.getLast()).getFirst())).isEmpty();
+        assertThat(answer(slow.getFirst())).singleElement().asString().contains("Found");
+        assertThat(((Remind) check().getLast()).afterNanos()).isEqualTo(2 * Hedging.WAIT_NANOS_MIN);
+    }
+
+    @Test
+    void t12ALearnerThatHangsDelaysTheConfirmationByASecond() {
+        var _ = addDistantLearner();
+        machine.clear("a", null, nowNanos);
+        List<SubmissionEffect> asked = effects();
+        assertThat(remind(answer(asked.getLast()).getFirst())).containsExactly(new Cleared("a", LogId.UNKNOWN));
+        assertThat(nowNanos).isEqualTo(LearnerQuestions.OBJECTIONS_NANOS);
+        assertThat(answer(asked.getFirst())).isEmpty();
     }
 
     @Test

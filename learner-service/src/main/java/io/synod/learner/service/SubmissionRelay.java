@@ -6,6 +6,7 @@ import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
+import io.synod.submission.HedgedCalls;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,20 +19,33 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers {@link SubmitApi#VALUE} and {@link SubmitApi#APPEND} at a learner, so that an application need know only one
- * address. The relay hands the call to the first client-service of {@code paxos.learner.client-services} that it can
- * reach, and hands the answer back. The body is passed on as it comes, and is kept nowhere. Thread-safe.
+ * address. The relay hands the call to the first client-service of {@code paxos.learner.client-services} that
+ * answers, and hands the answer back. The body is passed on as it comes, and is kept nowhere.
+ *
+ * <p>A submission must not go to two services, and a service that hangs still accepts connections. So the relay finds a
+ * service that answers by a harmless call, unless it has just done so. Thread-safe.
  */
 final class SubmissionRelay {
 
     /** This is longer than a client-service waits for an outcome. */
     private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
 
+    private static final String PROBE = "/actuator/health/liveness";
+    private static final Duration PROBE_MAX = Duration.ofSeconds(10);
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private record Heard(PeerAddress service, long nanos) {}
+
+    private final HedgedCalls probes = new HedgedCalls();
+    private volatile @Nullable Heard heard;
     private final Supplier<List<PeerAddress>> services;
     private final ServiceCalls calls;
 
@@ -82,7 +96,7 @@ final class SubmissionRelay {
                     + " paxos.learner.client-services");
         }
         List<String> silent = new ArrayList<>();
-        for (PeerAddress service : present) {
+        for (PeerAddress service : inOrder(present)) {
             try {
                 return calls.client().send(forward(request, service, target, key),
                         HttpResponse.BodyHandlers.ofByteArray());
@@ -96,6 +110,26 @@ final class SubmissionRelay {
             }
         }
         throw notSubmitted("no client-service can be reached: " + String.join(", ", silent));
+    }
+
+    /** Returns the services, beginning with one that answers now, if any does. */
+    private List<PeerAddress> inOrder(List<PeerAddress> present) throws InterruptedException {
+        if (present.size() == 1) {
+            return present;
+        }
+        Heard last = heard;
+        if (last == null || System.nanoTime() - last.nanos > FRESH_NANOS) {
+            HedgedCalls.Outcome<PeerAddress, ServiceCalls.Answer> probed = probes
+                    .<PeerAddress, ServiceCalls.Answer>first(present, one -> calls.call(one, PROBE, null, PROBE_MAX))
+                    .getLast();
+            if (!(probed instanceof HedgedCalls.Answered)) {
+                return present;
+            }
+            last = new Heard(probed.node(), System.nanoTime());
+            heard = last;
+        }
+        PeerAddress first = last.service;
+        return present.stream().sorted(Comparator.comparing(service -> !service.equals(first))).toList();
     }
 
     private HttpRequest forward(Request request, PeerAddress service, URI target, @Nullable String key)

@@ -15,6 +15,7 @@ import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,6 +76,14 @@ class SubmissionRelayTests {
         learner(there()).perform(post("/api/values").content("too much"))
                 .andExpect(status().isTooManyRequests())
                 .andExpect(header().string("Retry-After", "1"));
+    }
+
+    @Test
+    void aServiceThatAcceptsConnectionsAndHangsGetsNoValue() throws Exception {
+        try (ServerSocket hung = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            learner(new PeerAddress("127.0.0.1", hung.getLocalPort()), there())
+                    .perform(post("/api/values").content("v")).andExpect(status().isCreated());
+        }
     }
 
     @Test

@@ -19,6 +19,8 @@ import io.synod.submission.ValueOutcome;
 import io.synod.submission.Workers;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -43,7 +45,8 @@ public final class Appender implements AutoCloseable {
     private final ClientNode node;
     private final Submissions submissions;
     private final Callbacks callbacks;
-    private final Workers questions = new Workers("synod-question", QUESTIONS_AT_A_TIME_MAX);
+    /** Each learner has its own threads, by its name, so that one which hangs cannot occupy them all. */
+    private final Map<String, Workers> questions = new ConcurrentHashMap<>();
     /** Runs the code that is told the outcomes. */
     private final Executor outcomes;
     /** Holds the values that a callback has submitted. Only the thread of the callbacks uses it. */
@@ -63,7 +66,8 @@ public final class Appender implements AutoCloseable {
         this.client = new Client(settings, ClientNode.newRandom());
         this.node = nodes.apply(client);
         this.submissions = new Submissions(client, node.loop(), settings.deadlineNanos(),
-                this::presentLog, learners, questions);
+                this::presentLog, learners, learner -> questions.computeIfAbsent(learner.toString(),
+                        name -> new Workers("synod-question", QUESTIONS_AT_A_TIME_MAX)));
         this.callbacks = callbacks;
         this.deadlineNanos = settings.deadlineNanos();
         this.outcomes = forApplication ? this::callBack : Runnable::run;
@@ -338,6 +342,6 @@ public final class Appender implements AutoCloseable {
         node.loop().beforeWaiting();
         node.close();
         budget.close();
-        questions.endThreads();
+        questions.values().forEach(Workers::endThreads);
     }
 }

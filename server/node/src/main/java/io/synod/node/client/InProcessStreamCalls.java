@@ -36,6 +36,11 @@ public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls {
     }
 
     @Override
+    public boolean isInThisProcess() {
+        return true;
+    }
+
+    @Override
     public String toString() {
         return "the learner of this process";
     }

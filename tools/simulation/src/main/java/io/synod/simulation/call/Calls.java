@@ -158,6 +158,8 @@ public final class Calls {
                 case SubmissionEffect.Answered ended -> ((Asking) ended.caller()).answered.accept(ended.answer());
                 case SubmissionEffect.Ask question -> learners.ask(host.host(), question,
                         answer -> queue(nowNanos -> machine.onAnswer(question.number(), answer, nowNanos)));
+                case SubmissionEffect.Remind remind -> host.after(remind.afterNanos(),
+                        () -> queue(nowNanos -> machine.onReminder(remind.number(), nowNanos)));
             }
         }
     }
