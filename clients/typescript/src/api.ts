@@ -1,0 +1,17 @@
+// The part of the public API that is the same in Node and in browsers.
+export { labeled } from './append.js';
+export type { AppendOptions, Condition, Labeled, Labels, Values } from './append.js';
+export { bytes, json, text } from './codec.js';
+export type { Codec } from './codec.js';
+export type { ConsumeOptions, Consumer, Result, Step } from './consumer.js';
+export type { Start } from './cursor.js';
+export type { Entry } from './entry.js';
+export {
+  AuthError, ConflictError, DecodeError, InvalidRequestError, LogGoneError, NotSubmittedError, OtherLogError,
+  SynodError, UnavailableError, UnknownOutcomeError,
+} from './errors.js';
+export type { Conflict } from './errors.js';
+export type { Follower, FollowOptions } from './follower.js';
+export type { ConnectOptions, Log } from './log.js';
+export { Position } from './position.js';
+export type { Decide, History, ReadOptions, Stream, UpdateOptions } from './stream.js';

@@ -1,0 +1,62 @@
+import type { Address } from './address.js';
+import { AuthError, InvalidRequestError, messageOf } from './errors.js';
+import { bodyOf, errorOfAnswer, Failure } from './problems.js';
+import { onAbort } from './signals.js';
+import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from './transport.js';
+
+/** The transport on `fetch` and `WebSocket`. */
+export class BrowserTransport implements Transport {
+  readonly #authorization: Record<string, string> | undefined;
+
+  constructor({ token, caFile }: Address) {
+    if (caFile !== undefined) {
+      throw new InvalidRequestError('a browser cannot read ca=FILE; the browser itself must trust the authority');
+    }
+    this.#authorization = token === undefined ? undefined : { Authorization: `Bearer ${token}` };
+  }
+
+  async request({ method, url, headers, body, signal }: HttpRequest): Promise<HttpAnswer> {
+    try {
+      const answer = await fetch(url, { method, headers: { ...headers, ...this.#authorization }, body, signal });
+      return { status: answer.status, body: await answer.text() };
+    } catch (error) {
+      // A browser tells a page neither why a request failed, nor whether the request was sent.
+      throw new Failure('lost', `${messageOf(error)}; the host is down, its certificate is not trusted, or`
+        + ' paxos.learner.allowed-origins lacks this page');
+    }
+  }
+
+  async open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket> {
+    const target = new URL(url);
+    if (this.#authorization !== undefined) {
+      // A page cannot put a header on a WebSocket, and a token must not stand in a URL.
+      const answer = await this.request({ method: 'POST', url: `${target.origin}/api/tickets`, signal });
+      target.searchParams.set('ticket', (bodyOf(answer) as { ticket: string }).ticket);
+    }
+    const socket = await handshake(target.href.replace(/^http/, 'ws'), events, signal);
+    if (socket !== undefined) return socket;
+    // A page does not see the answer to a failed handshake, but a plain request is refused for the same reasons.
+    const why = errorOfAnswer(await this.request({ method: 'GET', url, signal }));
+    throw why instanceof AuthError || why instanceof Failure ? why
+      : new Failure('unreachable', 'the host answers, but the WebSocket could not be opened');
+  }
+
+  close(): void {
+    // The browser owns the connections of fetch.
+  }
+}
+
+function handshake(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket | undefined> {
+  return new Promise((resolve) => {
+    signal.throwIfAborted();
+    const socket = new WebSocket(url);
+    const forget = onAbort(signal, () => socket.close());
+    socket.onclose = () => resolve(undefined);
+    socket.onopen = () => {
+      forget();
+      socket.onmessage = ({ data }) => events.message(String(data));
+      socket.onclose = ({ code, reason }) => events.closed(code, reason);
+      resolve({ send: (text) => socket.send(text), close: () => socket.close() });
+    };
+  });
+}

@@ -1,0 +1,14 @@
+import { BrowserTransport } from './browser-transport.js';
+import { type ConnectOptions, Log } from './log.js';
+
+export * from './api.js';
+
+/**
+ * Connects to a cluster, and returns its log once a learner has answered.
+ *
+ * @param connectionString `synod://[TOKEN@]host[:port],host[:port]...`, or `synods://...` for TLS
+ * @throws InvalidRequestError, AuthError, UnavailableError
+ */
+export function connect<T = unknown>(connectionString: string, options: ConnectOptions<T> = {}): Promise<Log<T>> {
+  return Log.connect(connectionString, options, (address) => new BrowserTransport(address));
+}

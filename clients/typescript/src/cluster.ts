@@ -1,0 +1,86 @@
+import { InvalidRequestError } from './errors.js';
+import { type Attempt, Failover, type Limits } from './failover.js';
+import { bodyOf, Failure } from './problems.js';
+import type { Transport } from './transport.js';
+
+/** The kinds of calls. Each may need another host: a learner reads, and takes a POST only if it can forward it. */
+export type Door = 'read' | 'socket' | 'post';
+
+/** Every value that was acknowledged before the question lies in this log, at or before this instance. */
+export interface ReadPoint {
+  readonly log: string;
+  readonly instance: number;
+}
+
+const NO_LOG = '0000000000000000';
+/** A learner without a quorum says so after this time, which gives a better error than its silence would. */
+const READ_POINT_WAIT_MILLIS = 3000;
+/** How long a confirmed log counts as the present one. A restore halts and restarts all members, which takes longer. */
+const LOG_TRUST_MILLIS = 1000;
+
+/** The hosts of one connection string. It remembers which host served each kind of call, and asks that host first. */
+export class Cluster {
+  readonly #preferred = new Map<Door, string>();
+  readonly #closed = new AbortController();
+  #log = NO_LOG;
+  #logAskedAt = -Infinity;
+
+  constructor(readonly transport: Transport, private readonly origins: readonly string[], readonly timeout: number) {}
+
+  /** Aborted when the connection is closed. */
+  get closed(): AbortSignal {
+    return this.#closed.signal;
+  }
+
+  /** The id of the log that a learner has confirmed last. */
+  get log(): string {
+    return this.#log;
+  }
+
+  /** Returns the deadline of a call that begins now. */
+  deadline(): number {
+    return performance.now() + this.timeout;
+  }
+
+  async call<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
+    const first = Math.max(0, this.origins.indexOf(this.#preferred.get(door) ?? ''));
+    const order = [...this.origins.slice(first), ...this.origins.slice(0, first)];
+    const failover = new Failover(order, door === 'read' ? 'a learner' : 'a client-service', attempt, limits);
+    const { result, origin, passed } = await failover.run(this.closed);
+    this.#preferred.set(door, origin);
+    // Calls of the other kinds need not find out for themselves that a host hangs.
+    for (const other of ['read', 'socket', 'post'] as const) {
+      if (passed.includes(this.#preferred.get(other) ?? this.origins[0] ?? '')) this.#preferred.set(other, origin);
+    }
+    return result;
+  }
+
+  async get<B extends object>(origin: string, path: string, signal: AbortSignal): Promise<B> {
+    return bodyOf(await this.transport.request({ method: 'GET', url: origin + path, signal })) as B;
+  }
+
+  /** Waits until a host has all that was acknowledged so far. A host that is cut off never gets there. */
+  async readPoint(origin: string, signal: AbortSignal): Promise<ReadPoint> {
+    const askedAt = performance.now();
+    const point = await this.get<Partial<ReadPoint>>(origin, `/api/position?wait=${READ_POINT_WAIT_MILLIS}`, signal);
+    const { log, instance } = point;
+    if (log === undefined || instance === undefined) throw new Failure('absent', 'the answer is not one of Synod');
+    if (log === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
+    if (askedAt > this.#logAskedAt) {
+      this.#log = log;
+      this.#logAskedAt = askedAt;
+    }
+    return { log, instance };
+  }
+
+  /** Returns the id of the present log. */
+  async presentLog(limits: Limits): Promise<string> {
+    if (performance.now() - this.#logAskedAt < LOG_TRUST_MILLIS) return this.#log;
+    return (await this.call('read', limits, (origin, signal) => this.readPoint(origin, signal))).log;
+  }
+
+  close(): void {
+    this.#closed.abort(new InvalidRequestError('the log is closed'));
+    this.transport.close();
+  }
+}

@@ -1,0 +1,136 @@
+import type { Cluster, ReadPoint } from './cluster.js';
+import type { RawEntry } from './entry.js';
+import { InvalidRequestError, LogGoneError, UnavailableError } from './errors.js';
+import { Position } from './position.js';
+import { Failure } from './problems.js';
+
+/**
+ * Where a read begins: at a position, at a time of the log, at the `'earliest'` value that is retained, or at the
+ * `'latest'` position, where the next value will be.
+ */
+export type Start = Position | Date | 'earliest' | 'latest';
+
+/** Values, and the position up to which the log was searched for them. */
+export interface Page {
+  readonly values: readonly RawEntry[];
+  readonly next: Position;
+}
+
+interface RawPage {
+  readonly logId: string;
+  readonly values: RawEntry[];
+  readonly next: string;
+  readonly firstInstance: number;
+  readonly lastInstance: number;
+  readonly complete: boolean;
+  readonly stopped?: string;
+  readonly paused?: string;
+}
+
+const PAGE_VALUES = 2000;
+/** How long a learner holds back an empty page. Silence beyond that shows a hung learner. */
+const WAIT_MILLIS = 1000;
+/** A learner that is cut off has no new values either, so a quiet learner must prove so often that it is current. */
+const PROOF_MILLIS = 1500;
+
+/**
+ * Reads the log page by page, from whichever learner answers. A learner's pages count only after that learner has
+ * reached a read point. The cursor fetches nothing ahead, so a slow reader needs the memory of one page.
+ */
+export class Cursor {
+  #next: Position | undefined;
+  /** The learner that has last reached a read point. */
+  #proven: { origin: string; log: string; at: number } | undefined;
+  /** The reader is current once it has passed this instance. */
+  #end = Infinity;
+  #lastInstance = 0;
+
+  /** @param from undefined for the beginning of the log, which must then be retained */
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly streams: readonly string[],
+    private readonly from: Start | undefined,
+  ) {
+    const isValid = from instanceof Date ? !Number.isNaN(from.getTime())
+      : from instanceof Position || [undefined, 'earliest', 'latest'].includes(from);
+    if (from instanceof Position) this.#next = from;
+    if (!isValid) {
+      throw new InvalidRequestError("from must be a Position, a valid Date, 'earliest' or 'latest'");
+    }
+  }
+
+  /** Whether the pages so far reach the end that the log had a moment ago. */
+  get isCurrent(): boolean {
+    return this.#next !== undefined && this.#next.instance > this.#end;
+  }
+
+  /** Returns the next page. A cursor that is current waits a short time for values. */
+  async page(signal: AbortSignal | undefined): Promise<Page> {
+    const proven = this.#proven;
+    const waitMillis = proven !== undefined && this.isCurrent ? WAIT_MILLIS : 0;
+    const limits = { deadline: this.cluster.deadline() + waitMillis, signal, waitMillis };
+    // After any failure, the learner has to prove again that it is current.
+    let trusted = proven;
+    this.#proven = undefined;
+    const { origin, point, page } = await this.cluster.call('read', limits, async (host, abort) => {
+      const known = trusted?.origin === host ? trusted : undefined;
+      trusted = undefined;
+      const reached: ReadPoint | undefined = known ? undefined : await this.cluster.readPoint(host, abort);
+      const fetched = await this.#fetch(host, known ? waitMillis : 0, abort);
+      if (fetched.logId !== (known ?? reached)?.log) throw new Failure('busy', 'the log is changing');
+      return { origin: host, point: reached, page: fetched };
+    });
+    const next = this.#next = Position.parse(`${page.logId}/${page.next}`);
+    const now = performance.now();
+    const proof = point ? { origin, log: point.log, at: now } : proven;
+    this.#proven = proof && page.values.length === 0 && now - proof.at > PROOF_MILLIS ? undefined : proof;
+    if (point) this.#end = point.instance;
+    else if (waitMillis > 0) this.#end = Math.max(this.#end, this.#lastInstance);
+    this.#lastInstance = page.lastInstance;
+    return { values: this.#sinceStart(page.values), next };
+  }
+
+  /** Like {@link page}, but outlasts any outage. It returns undefined once the signal or the log's close ends it. */
+  async pageUntilStopped(
+    signal: AbortSignal | undefined, onUnavailable: ((error: UnavailableError) => void) | undefined,
+  ): Promise<Page | undefined> {
+    for (;;) {
+      try {
+        return await this.page(signal);
+      } catch (error) {
+        if (signal?.aborted || this.cluster.closed.aborted) return undefined;
+        if (!(error instanceof UnavailableError)) throw error;
+        onUnavailable?.(error);
+      }
+    }
+  }
+
+  async #fetch(origin: string, waitMillis: number, signal: AbortSignal): Promise<RawPage> {
+    const query = new URLSearchParams(this.streams.map((stream) => ['stream', stream]));
+    if (this.#next !== undefined) query.set('log', this.#next.log);
+    query.set('from', this.#next?.place
+      ?? (this.from instanceof Date ? this.from.toISOString() : this.from === 'latest' ? 'latest' : 'earliest'));
+    query.set('limit', String(PAGE_VALUES));
+    if (waitMillis > 0) query.set('wait', String(waitMillis));
+    let page: RawPage;
+    try {
+      page = await this.cluster.get<RawPage>(origin, `/api/values?${query.toString()}`, signal);
+    } catch (error) {
+      // Another learner may retain more.
+      throw error instanceof LogGoneError ? new Failure('gone', error.message) : error;
+    }
+    const halted = page.stopped ?? page.paused;
+    if (halted !== undefined) throw new Failure('busy', halted);
+    if (!page.complete && this.from !== 'earliest') {
+      throw new Failure('gone', `retention has dropped the log before instance ${page.firstInstance}, so values may be`
+        + " missing; { from: 'earliest' } reads what is left");
+    }
+    return page;
+  }
+
+  /** A read from a time in the future begins at the present end of the log, and passes the values until that time. */
+  #sinceStart(values: RawEntry[]): RawEntry[] {
+    const { from } = this;
+    return from instanceof Date ? values.filter(({ time }) => time === undefined || new Date(time) >= from) : values;
+  }
+}

@@ -1,0 +1,74 @@
+import type { Position } from './position.js';
+
+/** The base of all errors of this package. */
+export class SynodError extends Error {
+  override name = 'SynodError';
+}
+
+/** A condition of an append that did not hold. */
+export interface Conflict {
+  readonly kind: 'stream' | 'consumer';
+  readonly name: string;
+  /** The position that the append named; undefined for a consumer that was expected not to exist. */
+  readonly expected: Position | undefined;
+  /** The first value that breaks the condition, or the consumer's position; undefined if it does not exist. */
+  readonly actual: Position | undefined;
+}
+
+/** A stream has changed, or a consumer was moved by someone else. Nothing of the append is written. */
+export class ConflictError extends SynodError {
+  override name = 'ConflictError';
+
+  constructor(message: string, readonly conflicts: readonly Conflict[]) {
+    super(message);
+  }
+}
+
+/** Retention has dropped a part of the log that the call needs. */
+export class LogGoneError extends SynodError {
+  override name = 'LogGoneError';
+}
+
+/** A position belongs to another log, for example to a part of the log that a restore left out. */
+export class OtherLogError extends SynodError {
+  override name = 'OtherLogError';
+}
+
+/** The append is certainly not written, and never will be. */
+export class NotSubmittedError extends SynodError {
+  override name = 'NotSubmittedError';
+}
+
+/** The append may be in the log, or may still get there. Only an append with its own key is safe to repeat. */
+export class UnknownOutcomeError extends SynodError {
+  override name = 'UnknownOutcomeError';
+}
+
+/** No host gave a current answer in time. The message says what each host did. */
+export class UnavailableError extends SynodError {
+  override name = 'UnavailableError';
+}
+
+/** The token is missing, wrong or of too small a role, or the hosts' certificates are not trusted. */
+export class AuthError extends SynodError {
+  override name = 'AuthError';
+}
+
+/** The call is wrong or exceeds a limit, so repeating it does not help. Nothing is written. */
+export class InvalidRequestError extends SynodError {
+  override name = 'InvalidRequestError';
+}
+
+/** The codec could not decode a value. To skip the value, continue at `position.next()`. */
+export class DecodeError extends SynodError {
+  override name = 'DecodeError';
+
+  constructor(message: string, readonly position: Position, options?: ErrorOptions) {
+    super(message, options);
+  }
+}
+
+/** Returns the message of anything that was thrown. */
+export function messageOf(thrown: unknown): string {
+  return thrown instanceof Error ? thrown.message : String(thrown);
+}

@@ -1,0 +1,111 @@
+import { type Address, parseAddress } from './address.js';
+import { type AppendOptions, encodeAppend, isText, requireNames, type Values } from './append.js';
+import { Appender } from './appender.js';
+import { Cluster } from './cluster.js';
+import { type Codec, json } from './codec.js';
+import { Consumer } from './consumer.js';
+import { InvalidRequestError } from './errors.js';
+import type { Position } from './position.js';
+import { Stream } from './stream.js';
+import type { Transport } from './transport.js';
+
+export interface ConnectOptions<T> {
+  /** The default is `json`. */
+  readonly codec?: Codec<T> | undefined;
+  /** For how many milliseconds a call tries the hosts before it fails, from 1 to 10^9. The default is 30,000. */
+  readonly timeout?: number | undefined;
+  /** Makes `connect` reject with the signal's reason. It has no effect afterwards. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+const APPEND_OPTIONS = ['streams', 'headers', 'ifUnchanged', 'key', 'signal'];
+
+/** The log of a cluster, with values of the type `T`. One `Log` serves any number of concurrent calls. */
+export class Log<T> {
+  readonly #cluster: Cluster;
+  readonly #appender: Appender;
+  readonly #codec: Codec<T>;
+
+  private constructor(cluster: Cluster, codec: Codec<T>) {
+    this.#cluster = cluster;
+    this.#appender = new Appender(cluster);
+    this.#codec = codec;
+  }
+
+  /** @internal */
+  static async connect<T>(
+    connectionString: string,
+    { codec = json as Codec<T>, timeout = 30_000, signal }: ConnectOptions<T>,
+    transportFor: (address: Address) => Transport,
+  ): Promise<Log<T>> {
+    const address = parseAddress(connectionString);
+    if (!Number.isFinite(timeout) || timeout < 1 || timeout > 1e9) {
+      throw new InvalidRequestError(`timeout is ${timeout}; it must be 1 to 1,000,000,000 milliseconds`);
+    }
+    const cluster = new Cluster(transportFor(address), address.origins, timeout);
+    try {
+      await cluster.presentLog({ deadline: cluster.deadline(), signal, failsFast: true });
+    } catch (error) {
+      cluster.close();
+      throw error;
+    }
+    return new Log(cluster, codec);
+  }
+
+  /**
+   * Appends a value exactly once, and returns its position. An array is one value.
+   *
+   * There is no need to await one append before the next. Appends without `ifUnchanged` and `key` that succeed are in
+   * the log in the order of the calls. Any other append has no order relative to appends that are still under way.
+   *
+   * @throws UnknownOutcomeError if the value may be in the log. After any other error, it is not
+   */
+  append(value: T, options?: AppendOptions): Promise<Position> {
+    return this.appendAll([value], options);
+  }
+
+  /** Like {@link append}, for 1 to 1,000 values that are written atomically. Returns the position of the first. */
+  appendAll(values: Values<T>, options: AppendOptions = {}): Promise<Position> {
+    try {
+      for (const name in options) {
+        // A misspelled condition or stream would be left out silently.
+        if (!APPEND_OPTIONS.includes(name)) {
+          throw new InvalidRequestError(`an append has no option '${name}'; it has ${APPEND_OPTIONS.join(', ')}`);
+        }
+      }
+      return this.#appender.append(encodeAppend(this.#codec, values, options), options.key, options.signal);
+    } catch (error) {
+      return Promise.reject(error instanceof Error ? error : new InvalidRequestError(String(error)));
+    }
+  }
+
+  /**
+   * Resolves once less than 4 MiB of appends wait for their outcomes. A writer that does not await its appends awaits
+   * this instead. From 64 MiB on, further appends fail with a `NotSubmittedError`.
+   */
+  ready(): Promise<void> {
+    return this.#appender.ready();
+  }
+
+  /** Selects up to 16 streams. A name that ends in `*` selects all with that prefix, and no name the whole log. */
+  stream(...names: string[]): Stream<T> {
+    return new Stream(this.#cluster, this.#appender, this.#codec, requireNames(names));
+  }
+
+  /** Returns the consumer of that name. It reads the streams that {@link stream} would select. */
+  consumer(name: string, streams: readonly string[] = []): Consumer<T> {
+    if (!isText(name) || !/^\P{Cc}+$/u.test(name) || new TextEncoder().encode(name).length > 255) {
+      throw new InvalidRequestError("a consumer's name must have 1 to 255 bytes of UTF-8, without control characters");
+    }
+    return new Consumer(this.#cluster, this.#appender, this.#codec, name, requireNames(streams));
+  }
+
+  /**
+   * Waits for the outcomes of all appends, and closes the connections. Followers and consumers end. A consumer stores
+   * its last position only if its own signal has ended it before.
+   */
+  async close(): Promise<void> {
+    await this.#appender.close();
+    this.#cluster.close();
+  }
+}

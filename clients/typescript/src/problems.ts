@@ -1,0 +1,102 @@
+import {
+  AuthError, ConflictError, InvalidRequestError, LogGoneError, OtherLogError, SynodError,
+} from './errors.js';
+import { Position } from './position.js';
+import type { HttpAnswer } from './transport.js';
+
+/**
+ * Why one host did not serve a call that another host might serve.
+ *
+ * - `absent`: the host has no such call, as a learner has no `/ws/submit`.
+ * - `untrusted`: the host's certificate is not trusted.
+ * - `unreachable`: there was no connection, so nothing was sent.
+ * - `busy`: the host answered that it cannot serve the call now.
+ * - `gone`: the host has dropped the part of the log that a read needs.
+ * - `lost`: the request may have taken effect. This is the only kind for which that holds.
+ */
+export type FailureKind = 'absent' | 'untrusted' | 'unreachable' | 'busy' | 'gone' | 'lost';
+
+export class Failure extends Error {
+  constructor(readonly kind: FailureKind, message: string) {
+    super(message);
+  }
+}
+
+/** The append is larger than the host allows. */
+export class TooLargeError extends InvalidRequestError {}
+
+/** The members that a problem document shares with a refusal on `/ws/submit`. */
+export interface Problem {
+  readonly detail?: string;
+  readonly logId?: string;
+  readonly conflicts?: readonly {
+    stream?: string;
+    consumer?: string;
+    unchangedSince?: string;
+    from?: string | null;
+    actual: string | null;
+  }[];
+}
+
+/** Returns the error for a problem. A SynodError ends the call; after a Failure, the call goes to another host. */
+export function errorOfProblem(type: string, problem: Problem): SynodError | Failure {
+  const message = problem.detail ?? type;
+  switch (type) {
+    case 'conflict':
+      return conflictOf(message, problem);
+    case 'gone':
+      return new LogGoneError(message);
+    case 'other-log':
+      return new OtherLogError(message);
+    case 'no-token': case 'wrong-token': case 'too-many-tries': case 'role-too-small':
+    case 'foreign-origin': case 'foreign-host':
+      return new AuthError(message);
+    case 'too-large':
+      return new TooLargeError(problem.detail ?? 'the append is too large (paxos.limits.value-bytes-max)');
+    case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
+    case 'not-upgraded': case 'too-many-consumers':
+      return new InvalidRequestError(message);
+    case 'not-found': case 'method-not-allowed':
+      return new Failure('absent', message);
+    case 'overloaded': case 'not-submitted': case 'no-quorum': case 'stopped': case 'doubted': case 'unavailable':
+    case 'not-delivered': case 'no-room': case 'damaged': case 'wrong-ticket':
+      return new Failure('busy', message);
+    default:
+      return new Failure('lost', message);
+  }
+}
+
+function conflictOf(message: string, { logId = '', conflicts = [] }: Problem): ConflictError {
+  const positionOf = (place: string | null | undefined) => place ? Position.parse(`${logId}/${place}`) : undefined;
+  return new ConflictError(message, conflicts.map((conflict) => ({
+    kind: conflict.stream === undefined ? 'consumer' : 'stream',
+    name: conflict.stream ?? conflict.consumer ?? '',
+    expected: positionOf(conflict.unchangedSince ?? conflict.from),
+    actual: positionOf(conflict.actual),
+  })));
+}
+
+/** Returns the error for an answer that is no success. Such an answer may also come from a proxy. */
+export function errorOfAnswer({ status, body }: HttpAnswer): SynodError | Failure {
+  const problem = parseObject(body) as (Problem & { type?: unknown }) | undefined;
+  const type = /^urn:synod:problem:(.+)/.exec(String(problem?.type))?.[1];
+  if (problem !== undefined && type !== undefined) return errorOfProblem(type, problem);
+  const message = `the answer has the status ${status}, and is not one of Synod`;
+  return status === 401 || status === 403 ? new AuthError(message) : new Failure('lost', message);
+}
+
+/** Returns the JSON object of a successful answer, and throws for any other answer. */
+export function bodyOf(answer: HttpAnswer): object {
+  const body = answer.status === 200 || answer.status === 201 ? parseObject(answer.body) : undefined;
+  if (body === undefined) throw errorOfAnswer(answer);
+  return body;
+}
+
+export function parseObject(text: string): object | undefined {
+  try {
+    const parsed: unknown = JSON.parse(text);
+    return typeof parsed === 'object' && parsed !== null ? parsed : undefined;
+  } catch {
+    return undefined;
+  }
+}

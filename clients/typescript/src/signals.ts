@@ -1,0 +1,34 @@
+const listeners = new WeakMap<AbortSignal, Set<() => void>>();
+
+/**
+ * Calls a function when a signal is aborted later on, and returns the function that cancels this. All callers share
+ * one event listener, because Node warns of a leak when a signal has more than ten.
+ */
+export function onAbort(signal: AbortSignal | undefined, listener: () => void): () => void {
+  if (signal === undefined) return () => undefined;
+  const waiting = listeners.get(signal) ?? new Set();
+  if (!listeners.has(signal)) {
+    listeners.set(signal, waiting);
+    signal.addEventListener('abort', () => waiting.forEach((each) => each()), { once: true });
+  }
+  waiting.add(listener);
+  return () => waiting.delete(listener);
+}
+
+/** Waits for so many milliseconds, or until the signal is aborted. */
+export function pause(millis: number, signal: AbortSignal | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      forget();
+      resolve();
+    };
+    const timer = setTimeout(end, signal?.aborted ? 0 : millis);
+    const forget = onAbort(signal, end);
+  });
+}
+
+/** Returns the pause after so many conflicts in a row. It is random, so that competing writers fall out of step. */
+export function conflictPauseMillis(conflicts: number): number {
+  return Math.random() * Math.min(500, 2 ** conflicts);
+}

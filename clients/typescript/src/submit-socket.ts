@@ -1,0 +1,108 @@
+import { HEDGE_MILLIS } from './failover.js';
+import { errorOfProblem, Failure, parseObject, type Problem, TooLargeError } from './problems.js';
+import { onAbort } from './signals.js';
+import type { Socket, Transport } from './transport.js';
+
+/** Where the first value of an append is. The index is null if the service did not learn it in time. */
+export interface Place {
+  readonly instance: number;
+  readonly index: number | null;
+}
+
+interface Outcome extends Problem, Partial<Place> {
+  readonly number: number;
+  readonly count: number;
+  readonly problem?: string;
+}
+
+interface Sent {
+  readonly chars: number;
+  resolve(place: Place): void;
+  reject(error: Error): void;
+}
+
+const FRAME_TOO_LONG = 1009;
+/** Every service takes a frame of this length. */
+const FRAME_CHARS_SAFE = 64 << 10;
+
+/** One connection to `/ws/submit`. It matches outcomes to the appends under way, and is not used again once ended. */
+export class SubmitSocket {
+  readonly #sent = new Map<number, Sent>();
+  readonly #ended = new AbortController();
+  readonly #socket: Promise<Socket>;
+  #heardAt = -Infinity;
+
+  constructor(transport: Transport, url: string) {
+    this.#socket = transport.open(url, {
+      message: (text) => this.#onMessage(text),
+      closed: (code, reason) => this.#onClosed(code, reason),
+    }, this.#ended.signal);
+    this.#socket.catch(() => this.#ended.abort());
+  }
+
+  get hasEnded(): boolean {
+    return this.#ended.signal.aborted;
+  }
+
+  /**
+   * Sends an append under a number, and returns its outcome.
+   *
+   * @param onSend called just before the append leaves, and so may be written
+   */
+  async submit(number: number, append: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
+    const since = performance.now();
+    const forget = onAbort(signal, () => {
+      this.#sent.get(number)?.reject(new Failure('lost', 'no answer'));
+      this.#sent.delete(number);
+      if (this.#heardAt < since && performance.now() - since >= HEDGE_MILLIS) this.close('no answer');
+    });
+    try {
+      const socket = await this.#socket;
+      if (signal.aborted || this.hasEnded) throw new Failure('unreachable', 'the WebSocket has ended');
+      onSend();
+      return await new Promise((resolve, reject) => {
+        this.#sent.set(number, { chars: append.length, resolve, reject });
+        socket.send(`{"number":${number},"append":${append}}`);
+      });
+    } finally {
+      forget();
+    }
+  }
+
+  #onMessage(text: string): void {
+    this.#heardAt = performance.now();
+    const { outcomes } = (parseObject(text) ?? {}) as { outcomes?: Outcome[] };
+    if (!Array.isArray(outcomes)) {
+      this.close('the WebSocket sent something other than outcomes');
+      return;
+    }
+    for (const outcome of outcomes) {
+      const { number, count, instance, index, problem } = outcome;
+      // The service joins the outcomes of appends whose numbers and first indexes follow each other.
+      for (let at = 0; at < count; at++) {
+        const sent = this.#sent.get(number + at);
+        this.#sent.delete(number + at);
+        if (instance === undefined) sent?.reject(errorOfProblem(problem ?? 'unknown', outcome));
+        else sent?.resolve({ instance, index: typeof index === 'number' ? index + at : null });
+      }
+    }
+  }
+
+  #onClosed(code: number, reason: string): void {
+    if (code === FRAME_TOO_LONG) {
+      // The service does not say which frame was too long, but the longest one certainly is.
+      const [longest] = [...this.#sent.values()].sort((a, b) => b.chars - a.chars);
+      if (longest !== undefined && longest.chars > FRAME_CHARS_SAFE) {
+        longest.reject(new TooLargeError(`the append is too large (paxos.limits.value-bytes-max): ${reason}`));
+      }
+    }
+    this.close(`the WebSocket was closed with ${code} ${reason}`.trim());
+  }
+
+  close(why: string): void {
+    this.#ended.abort();
+    this.#socket.then((socket) => socket.close(), () => undefined);
+    this.#sent.forEach((sent) => sent.reject(new Failure('lost', why)));
+    this.#sent.clear();
+  }
+}

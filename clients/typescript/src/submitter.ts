@@ -1,0 +1,101 @@
+import type { Cluster } from './cluster.js';
+import {
+  ConflictError, InvalidRequestError, messageOf, NotSubmittedError, OtherLogError, UnavailableError,
+  UnknownOutcomeError,
+} from './errors.js';
+import { HEDGE_MILLIS, type Limits } from './failover.js';
+import { Position } from './position.js';
+import { bodyOf, Failure, TooLargeError } from './problems.js';
+import { type Place, SubmitSocket } from './submit-socket.js';
+
+/** Gets single appends into the log exactly once, by repeating each under one idempotency key until it is answered. */
+export class Submitter {
+  /** The service makes `KEYS:NUMBER` the key of each append on the WebSocket. */
+  readonly #keys = Array.from(crypto.getRandomValues(new Uint8Array(16)),
+    (byte) => byte.toString(16).padStart(2, '0')).join('');
+  readonly #sockets = new Map<string, SubmitSocket>();
+  #number = 0;
+
+  constructor(private readonly cluster: Cluster) {}
+
+  /**
+   * Returns the position of the append's first value.
+   *
+   * @param append the append's JSON
+   * @param key the caller's own key. The WebSocket cannot carry it, so such an append is a POST
+   */
+  async submit(append: string, key: string | undefined, limits: Limits): Promise<Position> {
+    const number = ++this.#number;
+    /** How many copies were sent and not refused. While there is one, the append may be written. */
+    let copies = 0;
+    const attempt = async (origin: string, signal: AbortSignal) => {
+      const copy = { isSent: false };
+      const onSend = () => {
+        copy.isSent = true;
+        copies++;
+      };
+      try {
+        const { instance, index } = key === undefined
+          ? await this.#socketTo(origin).submit(number, append, signal, onSend)
+          : await this.#post(origin, append, key, signal, onSend);
+        if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
+        return { instance, index };
+      } catch (error) {
+        if (copy.isSent && !(error instanceof Failure && error.kind === 'lost')) copies--;
+        throw error;
+      }
+    };
+    try {
+      // An outcome does not name its log. If the log has changed meanwhile, the append may have gone into a part that
+      // a restore left out. The same key then finds the append in the new log, or writes it there.
+      for (let log = this.cluster.log; ;) {
+        const { instance, index } = await this.cluster.call(key === undefined ? 'socket' : 'post', limits, attempt);
+        const deadline = Math.max(limits.deadline, performance.now() + 2 * HEDGE_MILLIS);
+        const present = await this.cluster.presentLog({ ...limits, deadline });
+        if (present === log) return Position.of(log, instance, index);
+        log = present;
+      }
+    } catch (error) {
+      throw verdictOf(error, copies > 0, limits.signal);
+    }
+  }
+
+  #socketTo(origin: string): SubmitSocket {
+    let socket = this.#sockets.get(origin);
+    if (socket === undefined || socket.hasEnded) {
+      socket = new SubmitSocket(this.cluster.transport, `${origin}/ws/submit?keys=${this.#keys}`);
+      this.#sockets.set(origin, socket);
+    }
+    return socket;
+  }
+
+  async #post(origin: string, body: string, key: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
+    const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': key };
+    onSend();
+    const url = `${origin}/api/appends`;
+    return bodyOf(await this.cluster.transport.request({ method: 'POST', url, headers, body, signal })) as Place;
+  }
+
+  close(): void {
+    this.#sockets.forEach((socket) => socket.close('the log is closed'));
+  }
+}
+
+/** Returns what the caller is told. A refusal by one host says nothing about a copy that another host still has. */
+function verdictOf(cause: unknown, mayBeWritten: boolean, signal: AbortSignal | undefined): unknown {
+  const isAborted = signal?.aborted === true && cause === signal.reason;
+  // These refusals follow from the append and the log alone, so every copy gets the same.
+  const holdsForAll = !isAborted && (cause instanceof ConflictError || cause instanceof OtherLogError
+    || (cause instanceof InvalidRequestError && !(cause instanceof TooLargeError)));
+  if (mayBeWritten && !holdsForAll) return unknownOutcome(cause);
+  return isAborted || cause instanceof UnavailableError ? notSubmitted(cause) : cause;
+}
+
+export function unknownOutcome(cause: unknown): UnknownOutcomeError {
+  return new UnknownOutcomeError(`the append may be in the log, or may still get there: ${messageOf(cause)}`,
+    { cause });
+}
+
+export function notSubmitted(cause: unknown): NotSubmittedError {
+  return new NotSubmittedError(`the append is not written: ${messageOf(cause)}`, { cause });
+}
