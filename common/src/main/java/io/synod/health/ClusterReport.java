@@ -1,9 +1,13 @@
 package io.synod.health;
 
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +93,26 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     public long lag(ServiceReport service) {
         long decided = services.stream().mapToLong(ServiceReport::highestDecided).max().orElse(0);
         return service.delivered() < 0 ? -1 : Math.max(0, decided - service.delivered());
+    }
+
+    /**
+     * Says which learners have which limits of retention, as in "learner-0 has age=7d; learner-1 has age=30d". It names
+     * only the limits that differ, and is empty if none does. Learners in memory have no retention, and are left out.
+     */
+    public String differingRetention() {
+        Map<RetentionLimits, List<String>> learners = new LinkedHashMap<>();
+        for (ServiceReport learner : with(RoleType.LEARNER)) {
+            RetentionLimits limits = learner.retention();
+            if (limits != null) {
+                learners.computeIfAbsent(limits, unused -> new ArrayList<>()).add(learner.name());
+            }
+        }
+        List<String> groups = new ArrayList<>();
+        learners.forEach((limits, names) -> groups.add(String.join(", ", names)
+                + (names.size() == 1 ? " has " : " have ")
+                + learners.keySet().stream().map(limits::differingFrom).reduce(RetentionLimits.NONE,
+                        RetentionLimits::or)));
+        return groups.size() < 2 ? "" : String.join("; ", groups);
     }
 
     /** Returns whether a service is a learner that lags far enough for the verdict to report it. */

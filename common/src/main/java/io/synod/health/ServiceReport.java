@@ -1,5 +1,6 @@
 package io.synod.health;
 
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import java.util.ArrayList;
@@ -287,6 +288,15 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             }
         }
         return "";
+    }
+
+    /** Returns the limits of the learner's retention; null if the service reports no log on a disk. */
+    @Nullable
+    RetentionLimits retention() {
+        return view.text("/log/usedBytes").isEmpty() ? null
+                : new RetentionLimits(view.number("/log/retentionAgeMillis", Long.MAX_VALUE),
+                        view.number("/log/retentionBytes", Long.MAX_VALUE),
+                        view.number("/log/retentionInstances", Long.MAX_VALUE));
     }
 
     /** Reads the fraction at a JSON pointer, and returns it as a percentage; -1 if the view has no number there. */

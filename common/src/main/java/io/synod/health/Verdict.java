@@ -90,6 +90,11 @@ public record Verdict(Level level, String title, String text) {
             return new Verdict(Level.WARN, "A consumer is behind.",
                     consumer + ". Start its reader, or remove it by 'synod consumers delete'.");
         }
+        String retention = now.differingRetention();
+        if (lacking.isEmpty() && !retention.isEmpty()) {
+            return new Verdict(Level.WARN, "Retention differs.", retention
+                    + ". If that is not intended, restart the learners with the same paxos.learner.retention.");
+        }
         return lacking.isEmpty() ? new Verdict(Level.GOOD, "Healthy.", leader.name() + " leads, " + votes(now) + ".")
                 : new Verdict(Level.WARN, "Working, not complete.",
                         list(lacking, service -> shortcoming(service, leader)) + "." + advice(now));

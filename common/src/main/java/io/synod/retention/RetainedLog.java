@@ -39,9 +39,9 @@ public final class RetainedLog {
         record Log(long through) implements Drop {}
     }
 
-    private final Retention retention;
     private final NavigableMap<Long, Mark> marks;
     private final NavigableMap<Long, Integer> snapshots;
+    private Retention retention;
     private long first;
     private long last;
     private long bytes;
@@ -65,6 +65,11 @@ public final class RetainedLog {
         this.marks.putIfAbsent(first - 1,
                 new Mark(marks.isEmpty() ? nowMillis : marks.firstEntry().getValue().timeMillis(), 0));
         bytes = Objects.requireNonNull(this.marks.floorEntry(base())).getValue().bytes();
+    }
+
+    /** Applies other limits from the next snapshot on. */
+    public void limit(Retention limits) {
+        retention = limits;
     }
 
     /** Returns the instance of the newest snapshot; 0 if there is none. */

@@ -54,6 +54,26 @@ class VerdictTests {
     }
 
     @Test
+    void learnersWhoseRetentionDiffersAreNamedWithTheLimitsThatDiffer() {
+        set("learner-2", "state", "CURRENT");
+        for (String learner : List.of("learner-0", "learner-1", "learner-2")) {
+            setLog(learner, "usedBytes", 1);
+            setLog(learner, "retentionBytes", 2L << 30);
+        }
+        expect(GOOD, HEALTHY, true, true);
+        setLog("learner-1", "retentionAgeMillis", 7 * 86_400_000L);
+        expect(WARN, "Retention differs. learner-0, learner-2 have age=unlimited; learner-1 has age=7d. If that is not"
+                + " intended, restart the learners with the same paxos.learner.retention.", true, true);
+    }
+
+    @Test
+    void aLearnerInMemoryHasNoRetentionToCompare() {
+        setLog("learner-0", "usedBytes", 1);
+        setLog("learner-1", "retentionBytes", 64L << 20);
+        expect(GOOD, HEALTHY, true, true);
+    }
+
+    @Test
     void acceptorDown() {
         down("acceptor-1");
         expect(WARN, "Working, not complete. acceptor-1 is down. ./synod up starts what is down.", true, false);
@@ -228,6 +248,10 @@ class VerdictTests {
     private void set(String service, String field, Object value) {
         views.computeIfAbsent(service, _ -> new HashMap<>())
                 .put("/roles/" + NodeId.parse(service).type() + "/" + field, String.valueOf(value));
+    }
+
+    private void setLog(String learner, String field, long value) {
+        views.computeIfAbsent(learner, _ -> new HashMap<>()).put("/log/" + field, String.valueOf(value));
     }
 
     private void out(String acceptor) {

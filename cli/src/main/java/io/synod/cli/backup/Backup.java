@@ -3,6 +3,7 @@ package io.synod.cli.backup;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cluster.RetentionLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +56,23 @@ record Backup(Path path, BackupNote note) {
 
     private static BackupNote note(Path path) throws IOException {
         return BackupNote.parse(new String(Files.readAllBytes(path.resolve(BackupNote.FILE)), StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns the limits that the learner ran with; null if its version recorded none.
+     *
+     * @throws CommandFailure if the record is damaged
+     */
+    @Nullable
+    RetentionLimits retention() throws IOException {
+        Path file = path.resolve(RetentionLimits.NOTE);
+        try {
+            return Files.exists(file)
+                    ? RetentionLimits.ofNote(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                    : null;
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.FAILED, file + " is damaged: " + e.getMessage(), e);
+        }
     }
 
     /** Returns whether the note lists the files with their checksums. */

@@ -18,6 +18,7 @@ import io.synod.cli.startup.StartUp;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
 import io.synod.cluster.Ranges;
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -105,6 +106,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try (Restoration restoration = new Restoration(target, progress::line);
                 OnSignal _ = OnSignal.undo(restoration::close)) {
             ClusterPlan plan;
+            RetentionLimits retention;
             try (CommandLock _ = directory.lockToRead()) {
                 Backup source = directory.read();
                 NodeType type = plan(source.note()).replicas() > 0 ? NodeType.REPLICA : NodeType.LEARNER;
@@ -114,13 +116,25 @@ public final class RestoreCommand implements Callable<Integer> {
                 plan = plan(note).continuing(note.cluster(), continuation,
                         BackupCheck.levelAfter(source.path(), continuation.instance(), called));
                 RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
+                retention = retention(source, progress);
             }
             restoration.place(plan);
-            StartUp.prepare(target, plan, progress, START_SECONDS_MAX).startAll();
+            StartUp.prepare(target, plan, retention, progress, START_SECONDS_MAX).startAll();
             restoration.succeed();
             UpCommand.print(target, plan, spec.commandLine().getOut());
             RecoverCommand.sayContinued(Objects.requireNonNull(plan.continuation()), progress);
         }
+    }
+
+    /** Only one learner starts on the backup, so all are told its retention, unless the environment sets another. */
+    private static RetentionLimits retention(Backup source, Progress progress) throws IOException {
+        RetentionLimits set = RetentionLimits.ofEnvironment(System.getenv());
+        RetentionLimits recorded = source.retention();
+        if (recorded == null && !set.isComplete()) {
+            progress.line("The backup does not record its retention, so the learners begin with "
+                    + set.or(RetentionLimits.DEFAULTS) + "; ./synod up --retention sets another after a stop.");
+        }
+        return recorded == null ? RetentionLimits.NONE : recorded.without(set).differingFrom(RetentionLimits.DEFAULTS);
     }
 
     private void restoreElsewhere(BackupDirectory directory, Progress progress) throws IOException {

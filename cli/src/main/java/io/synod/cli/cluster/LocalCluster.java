@@ -2,6 +2,7 @@ package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cluster.ClusterTiming;
+import io.synod.cluster.RetentionLimits;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -32,7 +33,7 @@ public final class LocalCluster {
     /** @param archive what starts are speeded up with; null to do without */
     public LocalCluster(Installation installation, DataDirectory data, ClusterPlan plan,
             @Nullable ClassArchive archive) {
-        this(data, new ServiceLaunch(installation, data, plan, archive));
+        this(data, new ServiceLaunch(installation, data, plan, archive, RetentionLimits.NONE));
     }
 
     /** Makes a cluster whose processes need not be the usual services. */

@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import java.util.ArrayList;
@@ -10,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Runs each process of a local cluster as the installed service of its type.
  *
  * @param archive what starts are speeded up with; null to do without
+ * @param retention the limits that learners are told
  */
 public record ServiceLaunch(Installation installation, DataDirectory data, ClusterPlan plan,
-        @Nullable ClassArchive archive) implements Launch {
+        @Nullable ClassArchive archive, RetentionLimits retention) implements Launch {
 
     @Override
     public List<String> command(ServiceName service, String token) {
@@ -38,6 +40,7 @@ public record ServiceLaunch(Installation installation, DataDirectory data, Clust
                 command.add("--paxos.client.http-port=" + clientPort);
             }
             command.add("--paxos.learner.data-directory=" + data.learnerDirectory(service));
+            retention.toProperties().forEach((name, value) -> command.add("--" + name + "=" + value));
         }
         if (plan.isTrimmer(service)) {
             command.add("--paxos.learner.can-trim=true");

@@ -7,13 +7,17 @@ import io.synod.cli.cluster.DataOption;
 import io.synod.cli.cluster.Installation;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.PortOwners;
+import io.synod.cli.cluster.ServiceLaunch;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.cluster.ServiceProcess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.RetentionOption;
 import io.synod.cli.shared.TextTable;
 import io.synod.cli.startup.StartUp;
+import io.synod.cluster.RetentionLimits;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import java.io.PrintWriter;
 import java.util.List;
@@ -43,6 +47,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Mixin
     private final PlanOptions options = new PlanOptions();
+
+    @Mixin
+    private final RetentionOption retention = new RetentionOption();
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
             description = "how long to wait until all processes are ready (default: 60)")
@@ -75,11 +82,13 @@ public final class UpCommand implements Callable<Integer> {
     private ClusterPlan startAll(DataDirectory directory, Progress progress) {
         ClusterPlan stopped = directory.stopped();
         ClusterPlan plan = stopped == null ? options.newPlan() : options.planOf(stopped, directory);
+        RetentionLimits limits = limitsFor(plan, plan.services());
         PortOwners.requireFree(plan, plan.services());
         Installation installation = Installation.current();
         ClassArchive archive = ClassArchive.prepare(installation, progress);
         directory.write(plan);
-        LocalCluster cluster = new LocalCluster(installation, directory, plan, archive);
+        LocalCluster cluster =
+                new LocalCluster(directory, new ServiceLaunch(installation, directory, plan, archive, limits));
         new StartUp(directory, plan, cluster, progress, timeoutSeconds).startAll();
         return plan;
     }
@@ -92,11 +101,36 @@ public final class UpCommand implements Callable<Integer> {
                     + directory.living().size() + " processes; see ./synod status, or stop it with ./synod stop");
         }
         options.requireSameAs(plan, directory);
-        StartUp startUp = StartUp.prepare(directory, plan, progress, timeoutSeconds);
+        StartUp startUp = StartUp.prepare(directory, plan, limitsFor(plan, missing), progress, timeoutSeconds);
         startUp.startMissing(missing);
         startUp.awaitVotes(missing).forEach(fault -> progress.line(data.hint(fault)));
         startUp.awaitValues();
+        if (retention.isGiven() && !missing.containsAll(learners(plan.services()))) {
+            progress.line("--retention applies to the learners that were started now; the others keep their limits.");
+        }
         return plan;
+    }
+
+    /**
+     * Returns the limits of {@code --retention}. They are not written to the plan, because learners keep them. A plan
+     * would tell them again at each start, and so undo a later change.
+     */
+    private RetentionLimits limitsFor(ClusterPlan plan, List<ServiceName> starting) {
+        if (retention.isGiven() && plan.memory()) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "--retention limits the log on disk, and with --memory there is none; leave one of them out");
+        }
+        if (retention.isGiven() && learners(starting).isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, "--retention is given, but all learners run already; leave the"
+                    + " option out, or give it to ./synod up after ./synod stop");
+        }
+        return retention.limits();
+    }
+
+    private static List<ServiceName> learners(List<ServiceName> services) {
+        return services.stream()
+                .filter(service -> service.type() != NodeType.CLIENT && service.type().hosts(RoleType.LEARNER))
+                .toList();
     }
 
     public static void print(DataDirectory directory, ClusterPlan plan, PrintWriter out) {

@@ -3,6 +3,7 @@ package io.synod.cli.site;
 import io.synod.cli.shared.ClusterOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.RetentionOption;
 import io.synod.cli.shared.Roster;
 import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClusterFile;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -50,6 +52,9 @@ public final class InitCommand implements Callable<Integer> {
     @Option(names = "--name", paramLabel = "NAME", description = "the name of a new cluster (default: the name of DIR)")
     private @Nullable String name;
 
+    @Mixin
+    private final RetentionOption retention = new RetentionOption();
+
     @Option(names = "--add", paramLabel = "HOST",
             description = "write the folder of one more host, for synod members add or replace")
     private @Nullable String added;
@@ -72,6 +77,10 @@ public final class InitCommand implements Callable<Integer> {
         if (name != null && hosts.isEmpty()) {
             throw new CommandFailure(ExitStatus.USAGE, "--name is given, and the cluster has its name; leave it out");
         }
+        if (retention.isGiven() && hosts.isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, "--retention is for a new cluster; set paxos.learner.retention"
+                    + " in " + directory.resolve("replica.yml") + ", and run synod init --refresh");
+        }
         String host = added;
         if (host != null) {
             add(host);
@@ -79,7 +88,7 @@ public final class InitCommand implements Callable<Integer> {
             Site site = Site.in(directory);
             print(site.refresh(roster(site)), "Copy each folder to its host, and run there as root: sh FOLDER/install");
         } else {
-            print(Site.create(directory, clusterName(), addresses()),
+            print(Site.create(directory, clusterName(), addresses(), retention.limits()),
                     "Copy each folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
                     "Then: synod status --cluster " + Site.in(directory).clusterFile());
         }

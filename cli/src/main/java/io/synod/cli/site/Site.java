@@ -12,6 +12,7 @@ import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.HttpRole;
 import io.synod.cluster.KeyFile;
 import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
@@ -157,9 +158,11 @@ public final class Site {
      * Writes a new site.
      *
      * @param replicas the address of each replica, in the order of their ids
+     * @param retention the limits with which the operator's own settings begin
      * @throws CommandFailure if the directory holds anything
      */
-    static List<Folder> create(Path directory, String name, List<PeerAddress> replicas) throws IOException {
+    static List<Folder> create(Path directory, String name, List<PeerAddress> replicas, RetentionLimits retention)
+            throws IOException {
         if (Disk.tree(directory).size() > 1 || Files.exists(directory) && !Files.isDirectory(directory)
                 || Files.isSymbolicLink(directory)) {
             throw new CommandFailure(ExitStatus.REFUSED,
@@ -174,9 +177,11 @@ public final class Site {
         SecretFile.create(directory.resolve(TOKENS),
                 text(List.of(TokenCommand.create("cluster", HttpRole.SUBMITTER, directory.resolve(CLUSTER_TOKEN)),
                         TokenCommand.create("ops", HttpRole.OPERATOR, directory.resolve("ops.token")))));
-        SecretFile.create(directory.resolve(OWN_SETTINGS), text(List.of(
+        List<String> settings = new ArrayList<>(List.of(
                 "# Your own settings for all hosts, such as paxos.learner.retention.bytes: 20GB",
-                "# synod init --refresh copies this file into the folders of the hosts.")));
+                "# synod init --refresh copies this file into the folders of the hosts."));
+        retention.toProperties().forEach((property, value) -> settings.add(line(property, value)));
+        SecretFile.create(directory.resolve(OWN_SETTINGS), text(settings));
         SecretFile.create(directory.resolve(CLUSTER_FILE),
                 text(List.of(MARK, line(PaxosProperties.CLUSTER_NAME, name), cluster.replicasLine(),
                         line(PaxosProperties.KEY_FILE, CLIENT_KEYS), line(ClusterFile.TOKEN_FILE, "ops.token"))));

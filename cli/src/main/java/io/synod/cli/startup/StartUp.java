@@ -7,6 +7,7 @@ import io.synod.cli.cluster.Installation;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.LogTail;
 import io.synod.cli.cluster.PortOwners;
+import io.synod.cli.cluster.ServiceLaunch;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -17,6 +18,7 @@ import io.synod.cli.shared.Rest;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.LocalServices;
 import io.synod.cli.status.ServiceState;
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,10 +59,16 @@ public final class StartUp {
 
     /** Prepares the start of a cluster whose plan is written. Some of its services may already run. */
     public static StartUp prepare(DataDirectory data, ClusterPlan plan, Progress progress, long secondsMax) {
+        return prepare(data, plan, RetentionLimits.NONE, progress, secondsMax);
+    }
+
+    /** Prepares a start as the method above does, in which learners are told limits of retention. */
+    public static StartUp prepare(DataDirectory data, ClusterPlan plan, RetentionLimits retention, Progress progress,
+            long secondsMax) {
         Installation installation = Installation.current();
         ClassArchive archive = ClassArchive.prepare(installation, progress);
-        StartUp startUp =
-                new StartUp(data, plan, new LocalCluster(installation, data, plan, archive), progress, secondsMax);
+        LocalCluster cluster = new LocalCluster(data, new ServiceLaunch(installation, data, plan, archive, retention));
+        StartUp startUp = new StartUp(data, plan, cluster, progress, secondsMax);
         startUp.requireKnownProtocol();
         return startUp;
     }

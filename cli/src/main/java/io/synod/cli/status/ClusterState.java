@@ -145,6 +145,10 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
     /** Returns the remarks that go below the table, one sentence for each. */
     List<String> notes() {
         List<String> notes = new ArrayList<>(new ClusterNotes(services).lines());
+        String retention = report().differingRetention();
+        if (!retention.isEmpty()) {
+            notes.add("the retention of the learners differs: " + retention);
+        }
         notes.addAll(consumers());
         boolean elsewhere = services.stream().allMatch(ServiceState::isElsewhere);
         for (ServiceName service : former) {

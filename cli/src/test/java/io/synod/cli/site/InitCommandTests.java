@@ -9,6 +9,7 @@ import io.synod.cli.shared.StubMember;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.KeyFile;
 import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.LogId;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,9 +69,20 @@ class InitCommandTests {
     }
 
     @Test
+    void everyHostIsToldTheRetention() {
+        assertThat(init("a.example", "b.example", "--retention", "age=unlimited,bytes=20gb")).isZero();
+        for (String folder : List.of("", "a.example", "b.example")) {
+            assertThat(RetentionLimits.of(ClusterFile.read(site().resolve(folder).resolve("replica.yml")).values()))
+                    .hasToString("age=unlimited,bytes=20GB");
+        }
+        assertThat(init("--refresh", "--retention", "unlimited")).isEqualTo(ExitStatus.USAGE.code());
+        assertThat(err.toString()).contains("--retention is for a new cluster");
+    }
+
+    @Test
     void mistakesWriteNothingAndKeysAreNeverOverwritten() throws IOException {
         for (List<String> wrong : List.of(List.<String>of(), List.of("../up"), List.of("a:1", "a:1"),
-                List.of("a:65000"),
+                List.of("a:65000"), List.of("a", "--retention", "30d"), List.of("a", "--retention", "bytes=1KB"),
                 List.of("a", "--refresh"), List.of("a", "--name", "a b"), List.of("--add", "a"))) {
             assertThat(init(wrong.toArray(String[]::new))).as("%s", wrong).isEqualTo(ExitStatus.USAGE.code());
         }

@@ -89,7 +89,7 @@ class BackupsTests {
         store = new DurableLearnerStore(directory,
                 new StoreIdentity("orders", RoleType.LEARNER, 0, new StorageId(1, 2),
                         new CommitTag(0x1122334455L, -77)),
-                new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), () -> 1_000, _ -> {}, null);
+                () -> new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), () -> 1_000, _ -> {}, null);
         store.recover();
         Reports reports = new Reports(new CountDownLatch(1));
         store.attach(reports);

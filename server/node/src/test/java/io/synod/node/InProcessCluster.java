@@ -116,9 +116,14 @@ public final class InProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Starts a node, such as {@code replica-1}, on what it had stored. */
-    public void start(String name) {
+    /**
+     * Starts a node, such as {@code replica-1}, on what it had stored.
+     *
+     * @param pairs properties for this start alone
+     */
+    public void start(String name, String... pairs) {
         Map<String, String> properties = new HashMap<>(shared);
+        properties.putAll(LoneNode.properties(pairs));
         properties.putAll(LoneNode.properties("role=" + name.split("-")[0], "id=" + name.split("-")[1],
                 "acceptor.data-directory=" + directory.resolve(name + "/acceptor"),
                 "learner.data-directory=" + directory.resolve(name + "/learner"),

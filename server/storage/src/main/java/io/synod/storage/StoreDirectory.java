@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
  *     synced                  the last commit that was synced ({@link SyncedMark})
  *     reached                 a start found that all commits before this one were durable ({@link CommitTag})
+ *     retention               the limits that a learner last ran with
  *     failed                  exists if a commit failed; holds the cause
  *     damaged                 exists if durable commits were lost; names them and the place of the damage
  * </pre>
@@ -233,9 +234,9 @@ public final class StoreDirectory implements AutoCloseable {
         return file("engine");
     }
 
-    /** Copies the store's identity and its notes of damage and doubt, but not the files that track its commits. */
+    /** Copies the store's identity and its notes of damage, doubt and retention, but no file that tracks commits. */
     public void copyNotesTo(Path target) throws IOException {
-        for (String name : List.of(IDENTITY, "unreadable", "doubted")) {
+        for (String name : List.of(IDENTITY, "unreadable", "doubted", "retention")) {
             if (Files.exists(file(name))) {
                 Files.copy(file(name), target.resolve(name));
             }

@@ -1,6 +1,7 @@
 package io.synod.learner.peer;
 
 import io.synod.catchup.PeerOffers;
+import io.synod.cluster.RetentionLimits;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
@@ -21,6 +22,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * a time. {@code GET /peer/snapshot} gives the log's state at one of the instances that {@code GET /peer/snapshots}
  * lists. Both transfers can resume where they broke off. {@code GET /peer/checkpoints} lists the checkpoints from which
  * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
- * gives an application's bytes.
+ * gives an application's bytes. {@code GET /peer/retention} gives the limits that a new learner may take.
  *
  * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
  * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
@@ -51,10 +53,13 @@ public final class PeerServer {
     private final Checkpoints checkpoints;
     private final PeerSeals seals;
     private final PeerMembership membership;
+    private final Supplier<RetentionLimits> retention;
     private final Semaphore transfers = new Semaphore(TRANSFERS_MAX);
 
+    /** @param retention supplies the limits that a learner on an empty directory may take from this one */
     public PeerServer(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, PeerSeals seals,
-            PeerMembership membership) {
+            PeerMembership membership, Supplier<RetentionLimits> retention) {
+        this.retention = retention;
         this.seals = seals;
         this.membership = membership;
         this.log = log;
@@ -150,6 +155,11 @@ public final class PeerServer {
     public void checkpoints(PeerExchange exchange) throws IOException {
         list(offers().checkpoints().stream()
                 .map(one -> one.instance() + " " + URLEncoder.encode(one.name(), StandardCharsets.UTF_8)), exchange);
+    }
+
+    /** Writes the limits of retention as a {@linkplain RetentionLimits#toNote note}. */
+    public void retention(PeerExchange exchange) throws IOException {
+        list(retention.get().toNote().stream(), exchange);
     }
 
     private void list(Stream<String> listed, PeerExchange exchange)

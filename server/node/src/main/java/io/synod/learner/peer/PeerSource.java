@@ -1,5 +1,6 @@
 package io.synod.learner.peer;
 
+import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.ServiceCalls;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.LearnerSnapshot;
@@ -216,6 +217,17 @@ final class PeerSource {
             return List.of(0L);
         } catch (NumberFormatException e) {
             throw new IOException("a list of snapshots has a line that describes no snapshot: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the limits of retention that the peer passes on; none if its version is too old for that. */
+    RetentionLimits retention() throws IOException {
+        try (Answer answer = get("/peer/retention")) {
+            return RetentionLimits.ofNote(String.join("\n", lines(answer)) + "\n");
+        } catch (GoneException e) {
+            return RetentionLimits.NONE;
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its retention cannot be understood: " + e.getMessage(), e);
         }
     }
 

@@ -29,7 +29,7 @@ public final class CopyCheck {
     private CopyCheck() {}
 
     /**
-     * Reads every instance, snapshot and checkpoint.
+     * Reads every instance, snapshot and checkpoint, and the note of retention.
      *
      * @param directory the copy, on which no learner runs
      * @throws IOException if something is missing or damaged
@@ -38,6 +38,7 @@ public final class CopyCheck {
         for (Path checkpoint : CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY))) {
             CheckpointFiles.requireReadable(checkpoint);
         }
+        var unused = KeptRetention.chosen(directory);
         try (RocksLogTable table = open(directory)) {
             LogTable.Loaded loaded = table.load();
             String fault = loaded.fault();

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private final StoreIdentity fresh;
     private final TableOpener opener;
     private final Pace pace;
-    private final Retention retention;
+    private final Supplier<Retention> retention;
     private final LongSupplier wallMillis;
     private final LongConsumer commitNanos;
     private final @Nullable Continuation continuation;
@@ -102,18 +103,18 @@ public final class DurableLearnerStore implements LearnerStore {
     /**
      * @param path the store's directory, which is created if it is missing
      * @param fresh the identity of a new store; an existing store keeps its storage id
-     * @param retention how much of the log is kept
+     * @param retention how much of the log is kept; it is asked before each commit
      * @param wallMillis the time in milliseconds since 1970, from which the age of instances is computed
      * @param commitNanos receives each commit's duration, on the store's thread
      * @param continuation the parts of former logs that the cluster's log takes over; null if there are none. A store
      *     of a former log is continued, and its instances beyond that part are set aside ({@link SetAside})
      */
-    public DurableLearnerStore(Path path, StoreIdentity fresh, Retention retention, LongSupplier wallMillis,
+    public DurableLearnerStore(Path path, StoreIdentity fresh, Supplier<Retention> retention, LongSupplier wallMillis,
             LongConsumer commitNanos, @Nullable Continuation continuation) {
         this(path, fresh, retention, wallMillis, commitNanos, continuation, RocksLogTable::open, Pace.USUAL);
     }
 
-    DurableLearnerStore(Path path, StoreIdentity fresh, Retention retention, LongSupplier wallMillis,
+    DurableLearnerStore(Path path, StoreIdentity fresh, Supplier<Retention> retention, LongSupplier wallMillis,
             LongConsumer commitNanos, @Nullable Continuation continuation, TableOpener opener, Pace pace) {
         this.path = path;
         this.fresh = fresh;
@@ -174,11 +175,9 @@ public final class DurableLearnerStore implements LearnerStore {
                     + last);
         }
         Path aside = SetAside.keep(path, opened, engine, loaded, former);
-        log.warn(
-                "paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all"
-                        + " that it held"
-                        + " is set aside as a backup in {}, which synod restore takes. Delete it when nobody needs it",
-                loaded.logId(), last, loaded.last(), aside);
+        log.warn("paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all"
+                + " that it held is set aside as a backup in {}, which synod restore takes. Delete it when nobody"
+                + " needs it", loaded.logId(), last, loaded.last(), aside);
         engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));
         return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), last,
                 new TreeMap<>(loaded.marks().headMap(last, true)),
@@ -190,7 +189,7 @@ public final class DurableLearnerStore implements LearnerStore {
         if (!fault.isEmpty()) {
             throw opened.damaged(fault, null);
         }
-        RetainedLog range = new RetainedLog(retention, loaded.first(), loaded.last(), loaded.marks(),
+        RetainedLog range = new RetainedLog(retention.get(), loaded.first(), loaded.last(), loaded.marks(),
                 loaded.snapshots(), wallMillis.getAsLong());
         kept = range;
         lastCommit = loaded.commit();
@@ -315,6 +314,7 @@ public final class DurableLearnerStore implements LearnerStore {
         RetainedLog range = Objects.requireNonNull(kept);
         LogTable engine = Objects.requireNonNull(table);
         try {
+            range.limit(retention.get());
             CommitGroup group = CommitGroup.form(handed, GROUP_BYTES_MAX, range,
                     Objects.requireNonNull(reports)::allowCut, wallMillis);
             handedBytes.addAndGet(-group.handedBytes());
@@ -371,10 +371,8 @@ public final class DurableLearnerStore implements LearnerStore {
         } catch (IOException e) {
             if (!noteFailureTold) {
                 noteFailureTold = true;
-                log.error(
-                        "The fault of the store in {} could not be recorded there ({}), and the learner tries again:"
-                                + " make sure that this learner is not started on that store meanwhile",
-                        path, e.toString());
+                log.error("The fault of the store in {} could not be recorded there ({}), and the learner tries again:"
+                        + " make sure that this learner is not started on that store meanwhile", path, e.toString());
             }
         }
     }

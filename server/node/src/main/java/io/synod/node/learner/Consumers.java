@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Says where the consumers of the log are, and how far each is behind. Thread-safe. */
@@ -49,9 +50,9 @@ public final class Consumers {
     private final EventLoop loop;
     private final DeliveredLog log;
     private final StreamIndex index;
-    private final Retention retention;
+    private final Supplier<Retention> retention;
 
-    Consumers(Learner learner, EventLoop loop, DeliveredLog log, StreamIndex index, Retention retention) {
+    Consumers(Learner learner, EventLoop loop, DeliveredLog log, StreamIndex index, Supplier<Retention> retention) {
         this.learner = learner;
         this.loop = loop;
         this.log = log;
@@ -86,10 +87,11 @@ public final class Consumers {
         StreamIndex.Distance distance =
                 retained ? index.distanceToEnd(new LogPosition(place.instance(), place.index())) : null;
         long millis = retained ? LogSearch.millisFrom(log, place.instance()) : 0;
-        double used = Math.max((double) instances / retention.instancesMax(),
-                distance == null ? 0 : (double) distance.bytes() / retention.bytesMax());
+        Retention limits = retention.get();
+        double used = Math.max((double) instances / limits.instancesMax(),
+                distance == null ? 0 : (double) distance.bytes() / limits.bytesMax());
         if (millis != 0 && millis != Long.MAX_VALUE && (distance == null || distance.values() > 0)) {
-            used = Math.max(used, (double) (System.currentTimeMillis() - millis) / retention.ageMillisMax());
+            used = Math.max(used, (double) (System.currentTimeMillis() - millis) / limits.ageMillisMax());
         }
         return new Described(consumer.name(), place.toString(),
                 consumer.movedMillis() == 0 ? null : Instant.ofEpochMilli(consumer.movedMillis()).toString(),

@@ -9,15 +9,13 @@ import static io.synod.cluster.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.PaxosProperties.LEARNER_STORAGE;
 import static io.synod.cluster.PaxosProperties.MEMORY_BYTES;
 import static io.synod.cluster.PaxosProperties.MEMORY_INSTANCES;
-import static io.synod.cluster.PaxosProperties.RETENTION_AGE;
-import static io.synod.cluster.PaxosProperties.RETENTION_BYTES;
-import static io.synod.cluster.PaxosProperties.RETENTION_INSTANCES;
 import static io.synod.cluster.PaxosProperties.TRIM_EVERY;
 import static io.synod.cluster.PaxosProperties.TRIM_EVERY_BYTES;
 
 import io.synod.cluster.BufferSizes;
 import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PropertyValues;
+import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.ServiceCalls;
 import io.synod.cluster.SpokenLevels;
 import io.synod.cluster.StorageKind;
@@ -25,6 +23,7 @@ import io.synod.learner.Learner;
 import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSettings;
 import io.synod.learner.LearnerView;
+import io.synod.learner.LogState;
 import io.synod.learner.SuspectLog;
 import io.synod.learner.index.StreamIndex;
 import io.synod.learner.log.DeliveredLog;
@@ -33,16 +32,20 @@ import io.synod.learner.peer.CheckpointFetcher;
 import io.synod.learner.peer.PeerMembership;
 import io.synod.learner.peer.PeerSeals;
 import io.synod.learner.peer.PeerServer;
+import io.synod.learner.peer.RetentionFetcher;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.learner.storage.CheckpointStore;
 import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.DurableLearnerStore;
+import io.synod.learner.storage.KeptRetention;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.MemoryLearnerStore;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
 import io.synod.node.part.RolePart;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.RoleType;
@@ -58,6 +61,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The learner of a node, with its store, its delivered log, its checkpoints and its way to catch up. Thread-safe. */
@@ -66,13 +70,19 @@ public final class LearnerPart implements RolePart {
     /** A learner waits this many heartbeats for each learner with a lower id before it asks for a trim by itself. */
     private static final long OTHERS_FIRST_BEACONS = 3;
 
-    /** A learner that was recovered from its store, before its node exists. */
-    public record Recovered(Learner role, LearnerStore store, CommitTimes commitTimes) {}
+    /**
+     * A learner that was recovered from its store, before its node exists.
+     *
+     * @param retention null for a learner in memory
+     */
+    public record Recovered(Learner role, LearnerStore store, CommitTimes commitTimes,
+            @Nullable KeptRetention retention) {}
 
     private final Recovered learner;
     private final Checkpoints checkpoints;
     private final DeliveredLog log;
     private final @Nullable CheckpointFetcher fetcher;
+    private final @Nullable RetentionFetcher retentionFetcher;
     private final ObjectKeeper objects;
     private final ReadPoints readPoints;
     private final StreamIndex index;
@@ -119,8 +129,12 @@ public final class LearnerPart implements RolePart {
                 checkpoints.store() == null ? null : description.learnerDirectory().resolve(StreamIndex.DIRECTORY));
         log.selectBy(index::select);
         PropertyValues properties = description.properties();
-        Retention kept = checkpoints.store() != null ? retention(properties)
-                : new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE);
+        KeptRetention retention = learner.retention();
+        Retention memory =
+                new Retention(properties.get(MEMORY_INSTANCES), properties.get(MEMORY_BYTES), Long.MAX_VALUE);
+        Supplier<Retention> kept = retention == null ? () -> memory : retention::current;
+        this.retentionFetcher =
+                retention == null ? null : new RetentionFetcher(retention, log, peers, calls, seals, membership);
         this.consumers = new Consumers(role, loop, log, index, kept);
         this.summaries = new LogSummaries(consumers, log, store, kept);
         LearnerSettings settings = settings(description);
@@ -133,7 +147,7 @@ public final class LearnerPart implements RolePart {
                 store, checkpoints);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(role, loop, log, store, checkpoints);
-        this.peerServer = new PeerServer(log, store, checkpoints, seals, membership);
+        this.peerServer = new PeerServer(log, store, checkpoints, seals, membership, () -> retentionToPassOn(core));
         this.catchUp = new CatchUpClient(role, loop, () -> peers.get().all(), calls, checkpoints.store() != null, seals,
                 membership);
         this.diskWatch = new DiskWatch(LEARNER_FREE_BYTES_MIN.name(), "the learner delivers nothing more",
@@ -156,27 +170,43 @@ public final class LearnerPart implements RolePart {
     public static Recovered recover(NodeDescription description, NodeIdentity identity, Consumer<Runnable> closeLater) {
         PropertyValues properties = description.properties();
         CommitTimes commitTimes = new CommitTimes();
-        LearnerStore store = switch (properties.get(LEARNER_STORAGE)) {
-            case DURABLE -> new DurableLearnerStore(description.learnerDirectory(),
-                    StoreIdentity.draw(description.cluster().name(), RoleType.LEARNER, description.id(),
-                            identity.drawStorageId(), identity.secureRandom()),
-                    retention(properties), System::currentTimeMillis, commitTimes, description.continuation());
-            case MEMORY -> new MemoryLearnerStore(identity.drawStorageId());
+        KeptRetention retention = switch (properties.get(LEARNER_STORAGE)) {
+            case DURABLE -> new KeptRetention(description.learnerDirectory(), RetentionLimits.of(properties));
+            case MEMORY -> null;
         };
+        LearnerStore store = retention == null ? new MemoryLearnerStore(identity.drawStorageId())
+                : new DurableLearnerStore(description.learnerDirectory(),
+                        StoreIdentity.draw(description.cluster().name(), RoleType.LEARNER, description.id(),
+                                identity.drawStorageId(), identity.secureRandom()),
+                        retention::current, System::currentTimeMillis, commitTimes, description.continuation());
         closeLater.accept(store::close);
         LearnerSettings settings = settings(description);
         LearnerRecovery recovery = store.recover();
+        if (retention != null) {
+            retention.recover(store.stored() == 0);
+        }
         try {
-            return new Recovered(new Learner(settings, recovery, identity.newRandom()), store, commitTimes);
+            return new Recovered(new Learner(settings, recovery, identity.newRandom()), store, commitTimes, retention);
         } catch (IllegalArgumentException e) {
             throw new StoreUnusableException("the store in " + store.state().directory()
                     + " is damaged, and what is left of it is not used: " + e.getMessage(), e);
         }
     }
 
-    private static Retention retention(PropertyValues properties) {
-        return new Retention(properties.get(RETENTION_INSTANCES), properties.get(RETENTION_BYTES),
-                properties.get(RETENTION_AGE).toMillis());
+    /**
+     * The learners that found a cluster take nothing from each other, since their configurations may differ on purpose.
+     * A cluster counts as founded once it has a value or has changed its members.
+     */
+    private RetentionLimits retentionToPassOn(NodeCore core) {
+        KeptRetention retention = learner.retention();
+        try {
+            return retention != null && (core.node().memberships().number() > 1 || consumers.ask(LogState::values) > 0)
+                    ? retention.limits()
+                    : RetentionLimits.NONE;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the node is about to end");
+        }
     }
 
     private static LearnerSettings settings(NodeDescription description) {
@@ -346,6 +376,9 @@ public final class LearnerPart implements RolePart {
         if (fetcher != null) {
             fetcher.start();
         }
+        if (retentionFetcher != null) {
+            retentionFetcher.start();
+        }
     }
 
     @Override
@@ -354,6 +387,9 @@ public final class LearnerPart implements RolePart {
         catchUp.stop();
         if (fetcher != null) {
             fetcher.stop();
+        }
+        if (retentionFetcher != null) {
+            retentionFetcher.stop();
         }
         checkpointCalls.close();
         objects.close();

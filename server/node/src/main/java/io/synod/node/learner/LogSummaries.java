@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +32,12 @@ public final class LogSummaries {
     private final Consumers consumers;
     private final DeliveredLog log;
     private final LearnerStore store;
-    private final Retention retention;
+    private final Supplier<Retention> retention;
     private volatile @Nullable Recent recent;
     private volatile long dueNanos = System.nanoTime();
     private @Nullable Thread counting;
 
-    LogSummaries(Consumers consumers, DeliveredLog log, LearnerStore store, Retention retention) {
+    LogSummaries(Consumers consumers, DeliveredLog log, LearnerStore store, Supplier<Retention> retention) {
         this.consumers = consumers;
         this.log = log;
         this.store = store;
@@ -72,11 +73,12 @@ public final class LogSummaries {
             Comparator<Consumers.Described> urgency = Comparator.comparingDouble(Consumers.Described::retentionUsed)
                     .thenComparingLong(Consumers.Described::instancesBehind);
             StorageState disk = store.state();
+            Retention limits = retention.get();
             recent = new Recent(new LogSummary(log.first(),
                     millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString(),
                     disk.directory() == null ? null : disk.usedBytes(),
-                    disk.directory() == null ? null : disk.freeBytes(), limit(retention.bytesMax()),
-                    limit(retention.instancesMax()), limit(retention.ageMillisMax()),
+                    disk.directory() == null ? null : disk.freeBytes(), limit(limits.bytesMax()),
+                    limit(limits.instancesMax()), limit(limits.ageMillisMax()),
                     all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all);
         } catch (InterruptedException | RuntimeException e) {
             // The learner's own health says what has failed.

@@ -4,6 +4,7 @@ import io.synod.cluster.ConfigurationException;
 import io.synod.cluster.PaxosProperties;
 import io.synod.cluster.StorageKind;
 import io.synod.learner.storage.CopyCheck;
+import io.synod.learner.storage.KeptRetention;
 import io.synod.logging.Logger;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -117,6 +118,7 @@ public final class NewLogs {
     public synchronized int stage(NewLog next) throws IOException {
         requireLearner();
         staged.check(next.continuation(), core.identity().drawStorageId());
+        KeptRetention.carryOver(node.learnerDirectory(), staged.path());
         return CopyCheck.levelAfter(staged.path(), next.continuation().instance());
     }
 

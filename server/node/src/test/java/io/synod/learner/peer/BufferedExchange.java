@@ -29,6 +29,7 @@ public final class BufferedExchange implements PeerExchange {
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
+            case "/peer/retention" -> server.retention(exchange);
             case "/peer/checkpoints" -> server.checkpoints(exchange);
             case "/peer/snapshots" -> server.snapshots(exchange);
             case "/peer/checkpoint" ->

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.ServiceCalls;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
@@ -84,7 +85,8 @@ class CheckpointTransfersTests {
         PeerMembership membership = new PeerMembership(() -> Memberships.configured(LOG,
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
-        PeerServer served = new PeerServer(log, store, new Checkpoints(theirs), seals, membership);
+        PeerServer served =
+                new PeerServer(log, store, new Checkpoints(theirs), seals, membership, () -> RetentionLimits.NONE);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/peer", exchange -> {
             try (exchange) {

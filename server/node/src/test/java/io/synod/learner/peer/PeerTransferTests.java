@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.ServiceCalls;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
@@ -156,7 +157,7 @@ class PeerTransferTests {
     private PeerServer peerServer(Checkpoints checkpoints) {
         return new PeerServer(new DeliveredLog(2, 1, store, checkpoints), store, checkpoints,
                 new PeerSeals(() -> this.serverKeys, CLUSTER, new SplittableRandom(1)),
-                new PeerMembership(() -> served, Levels.OWN));
+                new PeerMembership(() -> served, Levels.OWN), () -> RetentionLimits.NONE);
     }
 
     private static Memberships membership(int number, int level) {

@@ -35,7 +35,7 @@ class ContinuedStoreTests {
     }
 
     private static DurableLearnerStore continued(Path store, Continuation continuation) {
-        return new DurableLearnerStore(store, StoreRig.identity("test", 0), StoreRig.ALL, () -> 1_000, _ -> {},
+        return new DurableLearnerStore(store, StoreRig.identity("test", 0), () -> StoreRig.ALL, () -> 1_000, _ -> {},
                 continuation);
     }
 

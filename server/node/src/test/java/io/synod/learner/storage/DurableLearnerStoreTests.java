@@ -95,8 +95,8 @@ class DurableLearnerStoreTests {
             delivered = rig.append(5, 10);
         }
         AtomicInteger openings = new AtomicInteger();
-        DurableLearnerStore store = new DurableLearnerStore(directory(), StoreRig.identity("test", 0), StoreRig.ALL,
-                () -> 1_000, _ -> {}, null, (engine, identity) -> {
+        DurableLearnerStore store = new DurableLearnerStore(directory(), StoreRig.identity("test", 0),
+                () -> StoreRig.ALL, () -> 1_000, _ -> {}, null, (engine, identity) -> {
                     if (openings.incrementAndGet() == 1) {
                         throw new IOException("EIO");
                     }

@@ -55,7 +55,8 @@ final class StoreRig implements StoreReports, AutoCloseable {
 
     private StoreRig(Path directory, StoreIdentity identity, Retention retention,
             DurableLearnerStore.TableOpener opener, Pace pace) {
-        store = new DurableLearnerStore(directory, identity, retention, () -> wallMillis, _ -> {}, null, opener, pace);
+        store = new DurableLearnerStore(directory, identity, () -> retention, () -> wallMillis, _ -> {}, null, opener,
+                pace);
         try {
             recovered = store.recover();
             LearnerSnapshot snapshot = recovered.snapshot();

@@ -8,6 +8,7 @@ import io.synod.cli.cluster.Launch;
 import io.synod.cli.cluster.ServiceLaunch;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.Progress;
+import io.synod.cluster.RetentionLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,8 @@ interface Layout {
         @Override
         public Launch launch(ClusterPlan plan, Progress progress) {
             Installation installation = Installation.current();
-            return new ServiceLaunch(installation, data, plan, ClassArchive.prepare(installation, progress));
+            return new ServiceLaunch(installation, data, plan, ClassArchive.prepare(installation, progress),
+                    RetentionLimits.NONE);
         }
 
         @Override

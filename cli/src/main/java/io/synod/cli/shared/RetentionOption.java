@@ -1,0 +1,29 @@
+package io.synod.cli.shared;
+
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.RetentionLimits;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option {@code --retention}. */
+public final class RetentionOption {
+
+    @Option(names = "--retention", paramLabel = "LIMITS",
+            description = "how much of the log learners keep: unlimited, or limits such as age=30d,bytes=20GB,"
+                    + "instances=unlimited. A learner keeps each limit until it is told another (at first: 7d, 2GB "
+                    + "and 10000000 instances)")
+    private @Nullable String text;
+
+    public boolean isGiven() {
+        return text != null;
+    }
+
+    /**
+     * Returns the limits that the option gives.
+     *
+     * @throws ConfigurationException if they are wrong
+     */
+    public RetentionLimits limits() {
+        return text == null ? RetentionLimits.NONE : RetentionLimits.parse("--retention", text);
+    }
+}
