@@ -33,7 +33,8 @@ class Pipeline:
         self._silent_ticks = 0
         self._failures = 0
         """How many connections have failed since the last outcome."""
-        self._trouble = ""
+        self._troubles: dict[str, None] = {}
+        """Why they have failed, each reason once."""
 
     def wake(self) -> None:
         """Says that the outbox has new appends."""
@@ -50,15 +51,15 @@ class Pipeline:
             except SynodError as error:
                 # An error before the deadline is one that waiting does not cure, such as a wrong token.
                 is_late = (self._outbox.deadline() or 0) <= monotonic()
-                if is_late and self._trouble:
-                    error = UnavailableError(f"{error}; before that, {self._trouble}")
+                if is_late and self._troubles:
+                    error = UnavailableError(f"{error}; before that, {'; '.join(self._troubles)}")
                 self._outbox.give_up(monotonic() if is_late else math.inf, error)
                 continue
             try:
                 await self._serve(host, log, socket)
             except (HostError, SynodError) as error:
-                self._trouble = f"{host}: {error}"
-                logger.info("Appends leave %s", self._trouble)
+                self._troubles[f"{host}: {error}"] = None
+                logger.info("Appends leave %s: %s", host, error)
                 self._cluster.demote("appends", host)
             else:
                 continue
@@ -66,17 +67,13 @@ class Pipeline:
                 socket.transport.abort()
             await asyncio.sleep(min(0.05 * self._failures, 0.5))
             self._failures += 1
-            self._give_up_late()
+            self._outbox.give_up(monotonic(), UnavailableError(f"the time is up ({'; '.join(self._troubles)})"))
 
     async def _await_work(self) -> float:
         while (deadline := self._outbox.deadline()) is None:
             self._has_work.clear()
             await self._has_work.wait()
         return deadline
-
-    def _give_up_late(self) -> None:
-        reason = f"no outcome within {self._cluster.timeout:g} s" + (f" ({self._trouble})" if self._trouble else "")
-        self._outbox.give_up(monotonic(), UnavailableError(reason))
 
     async def _open(self, host: str) -> tuple[str, str, ClientConnection]:
         return host, await self._cluster.log_of(host), await self._cluster.open(host, self._path)
@@ -121,7 +118,7 @@ class Pipeline:
                     raise HostError("it has changed to another log")
             self._outbox.on_outcomes(log, outcomes)
             self._failures = 0
-            self._trouble = ""
+            self._troubles.clear()
             self._may_send.set()
 
     async def _watch(self) -> None:
@@ -133,5 +130,5 @@ class Pipeline:
             self._silent_ticks = self._silent_ticks + 1 if self._outbox.in_flight else 0
             if self._silent_ticks > min(_PATIENCE_TICKS_MIN << min(self._failures // 2, 8), _PATIENCE_TICKS_MAX):
                 raise HostError(f"no outcome for {self._silent_ticks * _TICK_SECONDS:.0f} s")
-            self._give_up_late()
-            self._may_send.set()
+            if (self._outbox.deadline() or math.inf) <= monotonic():
+                raise HostError("no outcome in time")

@@ -70,8 +70,13 @@ class Reader:
                 raise HostError("it is behind")
             return Page(page["values"], position_at(page["logId"], page["next"]))
 
-        hedge_seconds = wait_seconds + HEDGE_SECONDS
-        return await self._cluster.ask("reads", attempt, hedge_seconds=hedge_seconds, is_stopped=self._is_stopped)
+        return await self._cluster.ask(
+            "reads",
+            attempt,
+            seconds=wait_seconds + self._cluster.timeout,
+            hedge_seconds=wait_seconds + HEDGE_SECONDS,
+            is_stopped=self._is_stopped,
+        )
 
     async def read(self, start: Start) -> list[Page]:
         """Returns one or more pages, which together reach from `start` to the present."""

@@ -1,0 +1,244 @@
+"""Hosts on the loopback interface that speak Synod's API over one log in memory, and fail as a test tells them to."""
+
+import json
+import socket
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from time import monotonic
+from typing import Any, Literal
+from urllib.parse import parse_qs, urlsplit
+
+from websockets.frames import Frame, Opcode
+from websockets.protocol import Protocol, Side
+from websockets.utils import accept_key
+
+Json = dict[str, Any]
+Place = tuple[int, int]
+Fault = Literal["lose-outcome", "no-index", "unknown", "overloaded", "restore"]
+
+FIRST_LOG = "1" * 16
+SECOND_LOG = "2" * 16
+_STATUS = {"conflict": 409, "other-log": 409, "gone": 410, "wrong-token": 401, "not-found": 404, "unknown": 504}
+
+
+def eventually(holds: Callable[[], object], seconds: float = 10) -> None:
+    deadline = monotonic() + seconds
+    while not holds():
+        assert monotonic() < deadline, "the condition has not come true"
+        threading.Event().wait(0.005)
+
+
+def _place(text: str) -> Place:
+    instance, index = text.split(":")
+    return int(instance), int(index)
+
+
+class MockLog:
+    """The log. Each append is an instance, and the first instance is empty, as in a real log."""
+
+    def __init__(self) -> None:
+        self.changed = threading.Condition()
+        self.id = FIRST_LOG
+        self.first = 1
+        self.last = 1
+        self.value_chars_max = 1 << 20
+        self.entries: list[Json] = []
+        self.appends: list[Json] = []
+        self.keys: dict[str, tuple[int, Json]] = {}
+        self.consumers: dict[str, str] = {}
+        self._kept = 0
+
+    def values(self) -> list[Any]:
+        return [json.loads(entry["value"]) for entry in self.entries]
+
+    def restore(self, last: int) -> None:
+        """Begins another log, which keeps the instances up to `last`."""
+        with self.changed:
+            self.id, self.last, self._kept = SECOND_LOG, last, last
+            self.entries = [entry for entry in self.entries if entry["instance"] <= last]
+            self.keys = {key: use for key, use in self.keys.items() if use[0] <= last}
+
+    def _is_other(self, log: str, place: Place) -> bool:
+        return log != self.id and (log != FIRST_LOG or place > (self._kept + 1, 0))
+
+    def write(self, append: Json, key: str) -> Json:
+        with self.changed:
+            if sum(len(value["value"]) for value in append["values"]) > self.value_chars_max:
+                return {"problem": "too-large"}
+            if any(self._is_other(append["log"], _place(one["unchangedSince"])) for one in append.get("if", [])):
+                return {"problem": "other-log"}
+            if key in self.keys:
+                instance, earlier = self.keys[key]
+                is_same = earlier["values"] == append["values"]
+                return {"instance": instance, "index": 0} if is_same else {"problem": "key-of-another-value"}
+            if conflicts := self._conflicts(append):
+                return {"problem": "conflict", "logId": self.id, "conflicts": conflicts}
+            self.last += 1
+            self.keys[key] = self.last, append
+            self.appends.append(append)
+            self.entries += [{**one, "instance": self.last, "index": i} for i, one in enumerate(append["values"])]
+            self.consumers |= {move["consumer"]: move["to"] for move in append.get("moves", [])}
+            self.changed.notify_all()
+            return {"instance": self.last, "index": 0}
+
+    def _conflicts(self, append: Json) -> list[Json]:
+        conflicts = []
+        for condition in append.get("if", []):
+            for entry in self._select([condition["stream"]], _place(condition["unchangedSince"]))[:1]:
+                conflicts.append({**condition, "actual": f"{entry['instance']}:{entry['index']}"})
+        for move in append.get("moves", []):
+            if (actual := self.consumers.get(move["consumer"])) != move["from"]:
+                conflicts.append({**move, "actual": actual})
+        return conflicts
+
+    def _select(self, names: list[str], start: Place) -> list[Json]:
+        def matches(stream: str) -> bool:
+            return any(stream.startswith(name[:-1]) if name.endswith("*") else stream == name for name in names)
+
+        later = [entry for entry in self.entries if (entry["instance"], entry["index"]) >= start]
+        return [entry for entry in later if not names or any(map(matches, entry.get("streams", [])))]
+
+    def page(self, query: dict[str, list[str]], frozen_at: int | None) -> Json:
+        """A page has three values at most, so that a short read has several."""
+        with self.changed:
+            start = (self.first, 0) if query["from"] == ["earliest"] else _place(query["from"][0])
+            if self._is_other(query.get("log", [self.id])[0], start):
+                return {"problem": "other-log"}
+            if start[0] < self.first:
+                return {"problem": "gone"}
+
+            def found() -> list[Json]:
+                selected = self._select(query.get("stream", []), start)
+                return [entry for entry in selected if frozen_at is None or entry["instance"] <= frozen_at]
+
+            values = self.changed.wait_for(found, int(query["wait"][0]) / 1_000)
+            last = frozen_at or self.last
+            after = (values[3]["instance"], values[3]["index"]) if len(values) > 3 else max(start, (last + 1, 0))
+            return {"logId": self.id, "values": values[:3], "next": f"{after[0]}:{after[1]}", "lastInstance": last}
+
+
+class MockHost(ThreadingHTTPServer):
+    """A replica, unless a test takes a role away."""
+
+    request_queue_size = 128
+
+    def __init__(self, log: MockLog) -> None:
+        super().__init__(("127.0.0.1", 0), _Handler)
+        self.log = log
+        self.name = f"127.0.0.1:{self.server_port}"
+        self.takes_appends = True
+        self.serves_reads = True
+        self.token: str | None = None
+        self.faults: list[Fault] = []
+        """What happens to the next appends."""
+        self.frames = 0
+        self.running = threading.Event()
+        self.running.set()
+        self.has_quorum = threading.Event()
+        self.has_quorum.set()
+        self.frozen_at: int | None = None
+        self.connections: list[socket.socket] = []
+        threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
+
+    def hang(self) -> None:
+        self.running.clear()
+
+    def cut_off(self) -> None:
+        """The host goes on serving old pages as if they were current, and gets nothing decided."""
+        self.frozen_at = self.log.last
+        self.has_quorum.clear()
+
+    def heal(self) -> None:
+        self.frozen_at = None
+        self.running.set()
+        self.has_quorum.set()
+
+    def kill(self) -> None:
+        self.shutdown()
+        self.server_close()
+        for connection in self.connections:
+            with suppress(OSError):
+                connection.shutdown(socket.SHUT_RDWR)
+
+    def write(self, append: Json, key: str) -> Json:
+        self.running.wait()
+        self.has_quorum.wait()
+        fault = self.faults.pop(0) if self.faults else None
+        if fault == "overloaded":
+            return {"problem": fault}
+        if fault == "restore":
+            self.log.restore(1)
+        outcome = self.log.write(append, key)
+        if fault == "lose-outcome":
+            raise ConnectionResetError
+        return {"problem": fault} if fault == "unknown" else outcome | ({"index": None} if fault == "no-index" else {})
+
+
+class _Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+    server: MockHost
+
+    def handle(self) -> None:
+        self.server.connections.append(self.connection)
+        with suppress(OSError):
+            super().handle()
+
+    def log_message(self, *_: Any) -> None:
+        pass
+
+    def do_POST(self) -> None:
+        self.do_GET()
+
+    def do_GET(self) -> None:
+        host, log, url = self.server, self.server.log, urlsplit(self.path)
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        host.running.wait()
+        if host.token and self.headers["Authorization"] != f"Bearer {host.token}":
+            self._answer({"problem": "wrong-token"})
+        elif url.path == "/actuator/paxos":
+            self._answer({"cluster": {"log": log.id}})
+        elif url.path == "/ws/submit" and host.takes_appends:
+            self._take_frames(parse_qs(url.query)["keys"][0])
+        elif url.path == "/api/appends" and host.takes_appends:
+            self._answer(host.write(json.loads(body), self.headers["Idempotency-Key"]))
+        elif url.path == "/api/position" and host.serves_reads:
+            host.has_quorum.wait()
+            self._answer({"log": log.id, "instance": log.last})
+        elif url.path == "/api/values" and host.serves_reads:
+            self._answer(log.page(parse_qs(url.query), host.frozen_at))
+        elif url.path == "/api/consumers" and host.serves_reads:
+            consumers = [{"name": name, "position": place} for name, place in log.consumers.items()]
+            self._answer({"logId": log.id, "consumers": consumers})
+        else:
+            self._answer({"problem": "not-found"})
+
+    def _answer(self, members: Json) -> None:
+        self.server.running.wait()
+        problem = members.get("problem")
+        body = json.dumps(members | {"type": f"urn:synod:problem:{problem}"} if problem else members).encode()
+        self.send_response(_STATUS.get(problem, 422) if problem else 200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def _take_frames(self, keys: str) -> None:
+        self.send_response(101)
+        self.send_header("Upgrade", "websocket")
+        self.send_header("Connection", "Upgrade")
+        self.send_header("Sec-WebSocket-Accept", accept_key(self.headers["Sec-WebSocket-Key"]))
+        self.end_headers()
+        self.close_connection = True
+        protocol = Protocol(Side.SERVER, max_size=None)
+        while data := self.connection.recv(1 << 16):
+            protocol.receive_data(data)
+            for event in protocol.events_received():
+                if isinstance(event, Frame) and event.opcode is Opcode.TEXT:
+                    self.server.frames += 1
+                    frame = json.loads(bytes(event.data))
+                    outcome = self.server.write(frame["append"], f"{keys}:{frame['number']}")
+                    outcomes = [{"number": frame["number"], "count": 1, **outcome}]
+                    protocol.send_text(json.dumps({"outcomes": outcomes}).encode())
+                    self.wfile.write(b"".join(protocol.data_to_send()))

@@ -1,0 +1,182 @@
+import itertools
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from time import monotonic
+from typing import Any
+
+import pytest
+from hosts import SECOND_LOG, MockHost, MockLog, eventually
+
+import synod
+
+every_failure = pytest.mark.parametrize("fail", [MockHost.kill, MockHost.hang, MockHost.cut_off])
+
+
+def test_a_read_has_all_pages_and_continues_at_next(log: synod.Log[int]) -> None:
+    log.append(*range(10), streams="a-1")
+    log.append(-1, streams="b")
+    history = log.stream("a-*").read()
+    log.append(10, streams="a-2")
+    assert history.values == list(range(10))
+    assert log.stream("a-*").read(history.next).values == [10]
+    assert log.stream("a-*").read("latest").values == []
+
+
+@every_failure
+def test_a_read_passes_a_failed_host(
+    log: synod.Log[int], hosts: list[MockHost], stored: MockLog, fail: Callable[[MockHost], None]
+) -> None:
+    log.stream().read()
+    fail(hosts[0])
+    stored.write({"values": [{"value": "1"}]}, "k")
+    began = monotonic()
+    assert log.stream().read().values == [1]
+    assert monotonic() - began < 2
+
+
+def test_a_read_takes_no_page_from_a_learner_that_is_behind(log: synod.Log[int], hosts: list[MockHost]) -> None:
+    hosts[0].frozen_at = 1
+    log.append(1)
+    assert log.stream().read().values == [1]
+
+
+def test_a_read_without_a_host_names_each_cause(url: str, hosts: list[MockHost]) -> None:
+    hosts[0].kill()
+    hosts[1].hang()
+    with synod.connect(url, timeout=0.3) as log, pytest.raises(synod.UnavailableError) as raised:
+        log.stream().read()
+    assert f"{hosts[1].name}: no answer" in str(raised.value)
+    assert f"{hosts[0].name}: no answer" not in str(raised.value)
+
+
+def test_what_retention_has_cut_is_an_error_unless_the_rest_is_asked_for(log: synod.Log[int], stored: MockLog) -> None:
+    dropped = log.append(1)
+    log.append(2)
+    stored.first = 3
+    stream = log.stream()
+    for call in (stream.read, lambda: stream.read(dropped), lambda: next(stream.follow())):
+        with pytest.raises(synod.LogGoneError):
+            call()
+    assert stream.read("earliest").values == [2]
+
+
+def test_a_position_outlives_a_restore_only_if_it_was_kept(log: synod.Log[int], stored: MockLog) -> None:
+    kept, _, lost = log.append(1), log.append(2), log.append(3)
+    stored.restore(2)
+    history = log.stream().read(kept)
+    assert (history.values, history.next.log) == ([1], SECOND_LOG)
+    with pytest.raises(synod.OtherLogError):
+        log.stream().read(lost)
+
+
+def test_a_follower_reports_an_undecodable_value_and_can_go_on(log: synod.Log[int], stored: MockLog) -> None:
+    stored.write({"values": [{"value": "{"}, {"value": "1"}]}, "k")
+    follower = log.stream().follow()
+    with pytest.raises(synod.DecodeError) as raised:
+        next(follower)
+    assert raised.value.position.next == follower.next == next(follower).position
+
+
+def test_a_follower_says_when_it_is_current(log: synod.Log[int]) -> None:
+    log.append(*range(5))
+    seen: list[object] = []
+
+    def on_current() -> None:
+        seen.append("current")
+        log.append(5)
+
+    follower = log.stream().follow(on_current=on_current)
+    for entry in itertools.islice(follower, 6):
+        seen += [(entry.value, follower.is_current)]
+    assert seen == [(0, False), (1, False), (2, False), (3, False), (4, True), "current", (5, True)]
+
+
+def test_a_new_follower_continues_at_next(log: synod.Log[int]) -> None:
+    log.append(*range(7))
+    start, values = None, []
+    for _ in range(7):
+        follower = log.stream().follow(start)
+        values.append(next(follower).value)
+        start = follower.next
+    assert values == list(range(7))
+
+
+@every_failure
+def test_a_follower_leaves_a_failed_host(
+    log: synod.Log[int], hosts: list[MockHost], stored: MockLog, fail: Callable[[MockHost], None]
+) -> None:
+    log.append(1)
+    follower = log.stream().follow()
+    assert next(follower).value == 1
+    fail(hosts[0])
+    stored.write({"values": [{"value": "2"}]}, "k")
+    began = monotonic()
+    assert next(follower).value == 2
+    assert monotonic() - began < 5
+
+
+def test_a_follower_outlasts_an_outage_and_is_not_current_meanwhile(hosts: list[MockHost], stored: MockLog) -> None:
+    with ThreadPoolExecutor() as pool, synod.connect(f"synod://{hosts[0].name}", timeout=0.3) as log:
+        follower = log.stream().follow()
+        entry = pool.submit(next, follower)
+        eventually(lambda: follower.is_current)
+        hosts[0].hang()
+        eventually(lambda: not follower.is_current)
+        stored.write({"values": [{"value": "1"}]}, "k")
+        hosts[0].heal()
+        assert entry.result(10).value == 1
+
+
+def test_a_short_timeout_does_not_disturb_an_idle_follower(url: str, caplog: pytest.LogCaptureFixture) -> None:
+    with ThreadPoolExecutor() as pool, synod.connect(url, timeout=0.5) as log:
+        entry = pool.submit(next, log.stream().follow())
+        with pytest.raises(TimeoutError):
+            entry.result(0.9)
+        log.append(1)
+        assert entry.result(10).value == 1
+    assert "cannot read" not in caplog.text
+
+
+@pytest.mark.parametrize("closes_log", [False, True])
+def test_closing_ends_a_follower_that_waits(log: synod.Log[int], closes_log: bool) -> None:
+    follower = log.stream().follow()
+    with ThreadPoolExecutor() as pool:
+        entries = pool.submit(lambda: list(follower))
+        eventually(lambda: follower.is_current)
+        (log if closes_log else follower).close()
+        assert entries.result(5) == []
+
+
+def test_update_decides_again_when_any_of_its_streams_has_changed(log: synod.Log[Any]) -> None:
+    seen = []
+
+    def decide(history: synod.History[Any]) -> synod.Append[Any]:
+        seen.append(list(history.values))
+        if len(seen) < 3:
+            log.append("rival", streams="ab"[len(seen) - 1])
+        return synod.Append("both", synod.Value("one", "c"))
+
+    position = log.stream("a", "b").update(decide)
+    assert seen == [[], ["rival"], ["rival", "rival"]]
+    assert [entry.streams for entry in log.stream().read(position).entries] == [("a", "b"), ("c",)]
+
+
+def test_update_starts_over_after_a_restore(log: synod.Log[int], stored: MockLog) -> None:
+    log.append(0, streams="a")
+    log.append(1, streams="a")
+
+    def decide(history: synod.History[int]) -> synod.Append[int]:
+        if stored.id != SECOND_LOG:
+            stored.restore(2)
+        return synod.Append(len(history.values))
+
+    log.stream("a").update(decide)
+    assert stored.values() == [0, 1]
+
+
+def test_update_writes_nothing_for_none_and_refuses_what_it_cannot_guard(log: synod.Log[int], stored: MockLog) -> None:
+    assert log.stream("a").update(lambda _: None) is None
+    for stream in (log.stream(), log.stream("a*")):
+        with pytest.raises(synod.InvalidRequestError):
+            stream.update(lambda _: synod.Append(1))
+    assert stored.appends == []
