@@ -97,6 +97,8 @@ class StoredStreamsTests {
             History<String> rest = log.stream("seat").read();
             assertThat(rest.isComplete()).isFalse();
             assertThat(rest.values()).isEmpty();
+            assertThat(members.call(0, "/api/values?stream=seat", null, "Accept", "application/x-ndjson").headers()
+                    .firstValue("Synod-Complete")).hasValue("false");
             assertThat(late.consumer("billing").position()).isEqualTo(sold);
             assertThatThrownBy(() -> log.consumer("billing").forEach(_ -> {})).isInstanceOf(LogGoneException.class);
             assertThatThrownBy(late.append(Append.of("again").to("seat").ifUnchanged(empty))::join)
