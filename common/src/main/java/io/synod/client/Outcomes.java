@@ -140,7 +140,7 @@ final class Outcomes {
         if (instance > outcome.instance()) {
             return keyed.unknown;
         }
-        return delivery.value().equals(keyed.key.value())
+        return keyed.key.value().repeats(delivery.value())
                 ? outcome.at(instance, delivery.index())
                 : new ClientOutput.Refused(outcome.lane(), outcome.firstSerial(), 1,
                         RefusalReason.KEY_OF_ANOTHER_VALUE);

@@ -4,6 +4,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.ValueDigests;
 
 /**
  * The idempotency key of a value. The value is delivered once under its key, even if it is submitted many times or by
@@ -12,13 +13,14 @@ import io.synod.protocol.stream.AtomicAppend;
  * @param key the key in the form that the log entry stores ({@link QuotedKey}), 1 to
  *     {@link io.synod.protocol.ProtocolLimits#KEY_BYTES_MAX} bytes
  * @param digest the digest of the key, without quotes
- * @param value the digest of the value; it shows whether two values with the same key are equal
+ * @param value the digests of the value; they show whether two values with the same key are the same
  */
-public record ValueKey(Bytes key, Digest digest, Digest value) {
+public record ValueKey(Bytes key, Digest digest, ValueDigests value) {
 
     public static ValueKey of(Bytes key, Bytes value) {
         AtomicAppend append = AtomicAppend.read(value);
-        return new ValueKey(key, Digest.of(QuotedKey.bare(key)), append == null ? Digest.of(value) : append.identity());
+        return new ValueKey(key, Digest.of(QuotedKey.bare(key)),
+                append == null ? ValueDigests.of(value) : ValueDigests.of(append));
     }
 
     /**
@@ -26,6 +28,6 @@ public record ValueKey(Bytes key, Digest digest, Digest value) {
      * never the same append, even if their keys and their bytes are equal.
      */
     public boolean isStandIn() {
-        return value.equals(Digest.NONE);
+        return value.verbatim().equals(Digest.NONE);
     }
 }

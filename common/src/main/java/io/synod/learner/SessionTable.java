@@ -10,6 +10,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ValueBlocks;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.ValueDigests;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -197,7 +198,7 @@ final class SessionTable implements OpenSessions.Turns {
         AtomicAppend append = appendIn(values, key);
         if (append != null && key != null) {
             judge(append, values, key);
-        } else if (key == null || isFirst(key, Digest.of(onlyValueOf(values)))) {
+        } else if (key == null || isFirst(key, ValueDigests.of(onlyValueOf(values)))) {
             add(values);
         }
     }
@@ -237,7 +238,7 @@ final class SessionTable implements OpenSessions.Turns {
         StreamTable table = streams;
         boolean holds = table.holds(append);
         boolean isRepeat = append.hasKey() && keys.find(key) != null && rules.looksAtKeyFirst();
-        if (append.hasKey() && (holds || isRepeat) && !isFirst(key, append.identity())) {
+        if (append.hasKey() && (holds || isRepeat) && !isFirst(key, ValueDigests.of(append))) {
             return;
         }
         if (!holds || !append.hasKey()) {
@@ -254,18 +255,19 @@ final class SessionTable implements OpenSessions.Turns {
     }
 
     /** Returns whether a value is the first value under its key. If so, the key is remembered with this value. */
-    private boolean isFirst(Digest key, Digest value) {
+    private boolean isFirst(Digest key, ValueDigests value) {
         RememberedKeys.Remembered known = keys.find(key);
         if (known != null && !rules.deliversKeyAgain()) {
             keys.use(known, instance);
-            if (known.value.equals(value)) {
+            if (value.repeats(known.value)) {
                 counters().duplicates++;
             } else {
                 counters().refused++;
             }
             return false;
         }
-        boolean forgets = keys.remember(new RememberedKeys.Remembered(key, value, instance, index, instance), limits);
+        boolean forgets = keys.remember(
+                new RememberedKeys.Remembered(key, value.rememberedAt(level), instance, index, instance), limits);
         if (forgets && keys.forgotten() % limits.keysMax() == 1 % limits.keysMax()) {
             events().add(new LearnerNotice.KeysForgotten(keys.forgotten(), limits.keysMax()));
         }

@@ -31,7 +31,7 @@ class SubmissionRules {
 
     /** Returns whether the second of two values with the same key repeats the first (rule T4). */
     boolean repeats(ValueKey first, ValueKey second) {
-        return first.value().equals(second.value());
+        return second.value().repeats(first.value().essence());
     }
 
     /**

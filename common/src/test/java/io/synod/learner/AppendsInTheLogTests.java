@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryWriter;
@@ -147,6 +148,17 @@ class AppendsInTheLogTests {
         assertThat(decide(3, append.withConditions(List.of()))).isEmpty();
         assertThat(state.sessions().verdicts().find(SESSION, 2)).isNull();
         assertThat(state.sessions().counters().duplicates).isEqualTo(2);
+    }
+
+    @Test
+    void t4BelowLevel4ALearnerRemembersTheBytesAsEarlierReleasesDo() {
+        AtomicAppend traced = AtomicAppend.of(true,
+                List.of(new AtomicAppend.Value(new Labels(List.of(), Map.of("traceparent", "1")), Bytes.ofUtf8("a"))),
+                List.of(), List.of());
+        decide(1, traced);
+
+        assertThat(state.sessions().keys().all()).singleElement()
+                .satisfies(key -> assertThat(key.value).isEqualTo(Digest.of(traced.toBytes())));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,12 +68,15 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         }
         List<Bytes> encoded = new ArrayList<>(values.size());
         for (Value value : values) {
-            Bytes labeled = value.labels.encode(value.bytes, encoded.size() < values.size() - 1);
-            ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + labeled.length()).putInt(labeled.length());
-            labeled.writeTo(out);
-            encoded.add(Bytes.wrap(out.array()));
+            encoded.add(withLength(value.labels.encode(value.bytes, encoded.size() < values.size() - 1)));
         }
         return new AtomicAppend(hasKey, encoded, List.copyOf(moves), List.copyOf(conditions));
+    }
+
+    private static Bytes withLength(Bytes labeled) {
+        ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + labeled.length()).putInt(labeled.length());
+        labeled.writeTo(out);
+        return Bytes.wrap(out.array());
     }
 
     private static void requireInALog(Place place) {
@@ -132,10 +136,19 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return Math.toIntExact(parts.stream().mapToLong(part -> part.length() + overhead).sum());
     }
 
+    /** Returns this append with the {@linkplain LabeledValue#essence essence} of each value. */
+    AtomicAppend essence() {
+        List<Bytes> essences = new ArrayList<>(values.size());
+        for (int i = 0; i < values.size(); i++) {
+            Bytes essence = Objects.requireNonNull(LabeledValue.of(value(i))).essence();
+            essences.add(essence.equals(value(i)) ? values.get(i) : withLength(essence));
+        }
+        return new AtomicAppend(hasKey, essences, moves, conditions);
+    }
+
     /**
-     * Returns a digest that identifies this append. When two appends have the same key, learners compare their digests
-     * to find out whether the second repeats the first. The digest does not cover the conditions, so a repeat may have
-     * different conditions (rule T4).
+     * Returns a digest of this append, for its {@link ValueDigests}. The digest does not cover the conditions, so a
+     * repeat may have different conditions (rule T4).
      */
     public Digest identity() {
         return hasKey ? Digest.of(withConditions(List.of()).toBytes()) : Digest.NONE;

@@ -3,9 +3,12 @@ package io.synod.protocol.stream;
 import io.synod.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,11 @@ public record LabeledValue(Bytes whole, int headersAt) {
 
     private static final int MARK_LOW = 0x8D_F2_35_00;
     private static final int KIND_BITS = 0xFF;
+
+    /** The headers of W3C Trace Context, which name an attempt and not its value. Only the case of ASCII is ignored. */
+    private static final Pattern OF_A_TRACE = Pattern.compile("traceparent|tracestate", Pattern.CASE_INSENSITIVE);
+
+    private static final Comparator<Bytes> BY_BYTES = Comparator.comparing(Bytes::toByteArray, Arrays::compareUnsigned);
 
     /** Returns whether a value begins with the 7-byte mark of a labeled value or an append. */
     public static boolean isMarked(Bytes value) {
@@ -134,5 +142,45 @@ public record LabeledValue(Bytes whole, int headersAt) {
     /** Returns the bytes that the application submitted, without the streams and headers. */
     public Bytes value() {
         return whole.slice(valueAt(), whole.length() - valueAt());
+    }
+
+    /**
+     * Returns this value without what may differ between the attempts of one write: the streams and the headers are
+     * sorted by their encoded bytes, and the headers of a trace are left out. Learners' state depends on the result.
+     */
+    Bytes essence() {
+        List<Bytes> streams = new ArrayList<>();
+        for (int at = MARK_BYTES + 1; at < headersAt; at += streams.getLast().length()) {
+            streams.add(whole.slice(at, 1 + unsigned(whole, at)));
+        }
+        List<Bytes> headers = new ArrayList<>();
+        int headerBytes = 0;
+        for (int at = headersAt + Short.BYTES, end; at < valueAt(); at = end) {
+            int textAt = at + 1 + unsigned(whole, at);
+            end = textAt + Short.BYTES + twoBytes(whole, textAt);
+            if (!OF_A_TRACE.matcher(whole.slice(at + 1, unsigned(whole, at)).utf8()).matches()) {
+                headers.add(whole.slice(at, end - at));
+                headerBytes += end - at;
+            }
+        }
+        if (streams.size() < 2 && headers.size() < 2 && headerBytes == twoBytes(whole, headersAt)) {
+            return whole;
+        }
+        streams.sort(BY_BYTES);
+        headers.sort(BY_BYTES);
+        ByteBuffer out = ByteBuffer.allocate(headersAt + Short.BYTES + headerBytes + value().length());
+        whole.writeTo(out, 0, MARK_BYTES + 1);
+        streams.forEach(stream -> stream.writeTo(out));
+        out.putShort((short) headerBytes);
+        headers.forEach(header -> header.writeTo(out));
+        value().writeTo(out);
+        return Bytes.wrap(out.array());
+    }
+
+    /** Returns the essence of a value outside an append. Without labels, such a value is submitted as it is. */
+    Bytes essenceAlone() {
+        Bytes essence = essence();
+        boolean hasLabels = essence.length() > MARK_BYTES + 1 + Short.BYTES + value().length();
+        return hasLabels || isMarked(value()) ? essence : value();
     }
 }

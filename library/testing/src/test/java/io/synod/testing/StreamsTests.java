@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -109,6 +110,22 @@ class StreamsTests {
 
         assertThat(cluster.connect().log(Codec.TEXT).append(append).join()).isEqualTo(first);
         assertThat(log.stream("seat").read().values()).containsExactly("sold");
+    }
+
+    @Test
+    void aRetryWithANewTraceAndReorderedHeadersIsARepeat(Synod synod) {
+        Log<String> log = synod.log(Codec.TEXT);
+        for (Append<String> values : List.of(Append.of("alone"), Append.of("one").and("two"))) {
+            Append<String> keyed = values.withKey(UUID.randomUUID().toString());
+            Position first = log.append(keyed.header("b", "2").header("a", "1").header("traceparent", "1")).join();
+
+            assertThat(log.append(keyed.header("traceparent", "2").header("a", "1").header("b", "2")).join())
+                    .isEqualTo(first);
+            assertThat(failureOf(log.append(keyed.header("a", "1")))).isInstanceOfSatisfying(RefusedException.class,
+                    refused -> assertThat(refused.reason()).isEqualTo(RefusedException.Reason.KEY_OF_ANOTHER_VALUE));
+        }
+        assertThat(log.stream().read().entries().getFirst().headers()).containsExactly(Map.entry("b", "2"),
+                Map.entry("a", "1"), Map.entry("traceparent", "1"));
     }
 
     @Test

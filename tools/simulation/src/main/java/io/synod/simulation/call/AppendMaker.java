@@ -4,6 +4,7 @@ import io.synod.model.Write;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.Place;
 import io.synod.simulation.check.ClusterChecker;
@@ -12,6 +13,8 @@ import io.synod.simulation.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,7 @@ public final class AppendMaker {
     private final List<Writes.Append> lastKeyed = new ArrayList<>();
     /** An append that a user has prepared, and submits some time later. */
     private Writes.@Nullable Append prepared;
+    private long traces;
 
     /** @param streams how many names of streams there are */
     public AppendMaker(int streams, SeededRandom random, Writes writes, ClusterChecker checker) {
@@ -72,7 +76,28 @@ public final class AppendMaker {
             return newAppend(before.key());
         }
         // To the history, all attempts of one write have the same conditions.
-        return before.write() == null && random.nextBoolean() ? withFreshConditions(before) : before;
+        return before.write() == null && random.nextBoolean() ? withFreshConditions(before) : retryOf(before);
+    }
+
+    /** Returns the append as a new attempt has it. Values with headers get a new trace, and their order changes. */
+    private Writes.Append retryOf(Writes.Append before) {
+        AtomicAppend append = before.append();
+        List<AtomicAppend.Value> values = new ArrayList<>();
+        for (int index = 0; index < append.values().size(); index++) {
+            LabeledValue value = Objects.requireNonNull(LabeledValue.of(append.value(index)));
+            Labels labels = value.labels();
+            values.add(new AtomicAppend.Value(
+                    labels.headers().isEmpty() ? labels : new Labels(labels.streams(), headers()), value.value()));
+        }
+        return new Writes.Append(AtomicAppend.of(true, values, append.moves(), append.conditions()), before.key(),
+                before.log(), before.write());
+    }
+
+    private Map<String, String> headers() {
+        traces++;
+        TreeMap<String, String> headers =
+                new TreeMap<>(Map.of("type", "t", "by", "b", "traceparent", Long.toString(traces)));
+        return traces % 2 == 0 ? headers : headers.descendingMap();
     }
 
     private Writes.Append withFreshConditions(Writes.Append before) {
@@ -90,7 +115,7 @@ public final class AppendMaker {
         for (int left = random.chance(0.8) ? random.between(0, 3) : random.between(1, VALUES_MAX); left > 0; left--) {
             String id = writes.newId();
             Labels labels = new Labels(isRecorded ? someStreams(0) : List.of(),
-                    random.chance(0.2) ? Map.of("type", "t") : Map.of());
+                    random.chance(0.2) ? headers() : Map.of());
             values.add(new AtomicAppend.Value(labels, isRecorded ? Payload.of(id, 0) : Bytes.ofUtf8(id)));
             recorded.add(new Write.Value(id, labels.streams(), null));
         }

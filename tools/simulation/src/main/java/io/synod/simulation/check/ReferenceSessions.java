@@ -29,8 +29,8 @@ public final class ReferenceSessions {
     /** A value's delivery. */
     public record Delivery(SessionId session, long number, Bytes value, boolean isOfAppend) {}
 
-    /** The append that took a key, and where. */
-    private record First(AtomicAppend append, Place place) {}
+    /** The append that took a key, where it did, and whether the protocol level there overlooks a retry's headers. */
+    private record First(AtomicAppend append, Place place, boolean overlooksHeaders) {}
 
     /** A value, and its idempotency key if it has one. */
     private record Value(Bytes bytes, @Nullable Bytes key) {}
@@ -59,6 +59,8 @@ public final class ReferenceSessions {
     private long now;
     /** The first instance at a protocol level with streams. */
     private long streamsFrom = Long.MAX_VALUE;
+    /** The first instance at a protocol level at which a retry may have another trace and another order of headers. */
+    private long overlooksFrom = Long.MAX_VALUE;
     private final ReferenceStreams streams;
     /** By key; it counts only while the key is remembered. */
     private final Map<Bytes, First> firsts = new HashMap<>();
@@ -123,10 +125,14 @@ public final class ReferenceSessions {
         EntryReader reader = new EntryReader(batch, Levels.LINKS);
         if (now == 1 && reader.next() instanceof LogEntry.Genesis && reader.next() instanceof LogEntry.LevelMark) {
             streamsFrom = 1;
+            overlooksFrom = reader.next() instanceof LogEntry.LevelMark ? 1 : overlooksFrom;
         }
         LogEntry.Members change = LogEntry.Members.in(batch);
         if (streamsFrom == Long.MAX_VALUE && change != null && change.next().level() >= Levels.LINKS) {
             streamsFrom = now + change.distance();
+        }
+        if (overlooksFrom == Long.MAX_VALUE && change != null && change.next().level() >= Levels.BOUND) {
+            overlooksFrom = now + change.distance();
         }
     }
 
@@ -205,8 +211,9 @@ public final class ReferenceSessions {
         if (append.hasKey() && keys.containsKey(key)) {
             keys.putLast(key, now);
             First first = firsts.get(key);
-            turns.add(first != null && SubmittedAppends.areSame(append, first.append)
-                    ? new Turn(submitted, now, Verdict.REPEATED, first.place)
+            turns.add(first != null && SubmittedAppends.areAlike(append, first.append)
+                    ? new Turn(submitted, now, Verdict.REPEATED, first.place,
+                            !first.overlooksHeaders && !SubmittedAppends.areSame(append, first.append))
                     : new Turn(submitted, now, Verdict.KEY_TAKEN, place));
             return List.of();
         }
@@ -216,7 +223,7 @@ public final class ReferenceSessions {
             return List.of();
         }
         if (append.hasKey() && isFirst(key)) {
-            firsts.put(key, new First(append, place));
+            firsts.put(key, new First(append, place, now >= overlooksFrom));
         }
         return IntStream.range(0, append.values().size()).mapToObj(append::value).toList();
     }

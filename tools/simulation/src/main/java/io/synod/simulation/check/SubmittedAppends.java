@@ -4,6 +4,7 @@ import io.synod.client.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -11,8 +12,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +53,16 @@ public final class SubmittedAppends {
      *
      * @param submitted its bytes
      * @param place where its first value stands, or would; of a repeat, where that of the first under its key does
+     * @param mayCountAsAnother whether it repeats an append from below protocol level 4, but has other headers
      */
-    record Turn(Bytes submitted, long instance, Verdict verdict, Place place) {}
+    record Turn(Bytes submitted, long instance, Verdict verdict, Place place, boolean mayCountAsAnother) {
+
+        Turn(Bytes submitted, long instance, Verdict verdict, Place place) {
+            this(submitted, instance, verdict, place, false);
+        }
+    }
+
+    private record Meaning(Bytes value, Set<String> streams, Map<String, String> headers) {}
 
     /** One submission of an append. */
     public static final class Attempt {
@@ -104,7 +115,22 @@ public final class SubmittedAppends {
         this.checks = checks;
     }
 
-    /** Whether two appends are the same to an idempotency key. */
+    /** Whether two appends differ at most in their conditions, their traces and the order of their labels. */
+    static boolean areAlike(AtomicAppend one, AtomicAppend other) {
+        return meaningOf(one).equals(meaningOf(other)) && one.moves().equals(other.moves());
+    }
+
+    private static List<Meaning> meaningOf(AtomicAppend append) {
+        return IntStream.range(0, append.values().size()).mapToObj(index -> {
+            LabeledValue labeled = Objects.requireNonNull(LabeledValue.of(append.value(index)));
+            Map<String, String> headers = new HashMap<>(labeled.labels().headers());
+            headers.remove("traceparent");
+            headers.remove("tracestate");
+            return new Meaning(labeled.value(), Set.copyOf(labeled.labels().streams()), headers);
+        }).toList();
+    }
+
+    /** Whether two appends are the same to an idempotency key at every protocol level. */
     static boolean areSame(AtomicAppend one, AtomicAppend other) {
         return one.values().equals(other.values()) && one.moves().equals(other.moves());
     }
@@ -165,7 +191,7 @@ public final class SubmittedAppends {
     public void decided(Attempt attempt, Place place) {
         checks.that(
                 attempt.had(turn -> turn.verdict.isInTheLog() && turn.place.equals(place))
-                        || heldBeside(attempt).anyMatch(other -> areSame(attempt.append, other.append)
+                        || heldBeside(attempt).anyMatch(other -> areAlike(attempt.append, other.append)
                                 && other.had(turn -> turn.place.equals(place))),
                 "T4", "a user was told that %s stands at %s", attempt, place);
         count(attempt);
@@ -177,7 +203,8 @@ public final class SubmittedAppends {
         boolean isTrue = switch (reason) {
             case CONFLICT -> attempt.had(turn -> turn.verdict.isConflict());
             case KEY_OF_ANOTHER_VALUE ->
-                    attempt.had(turn -> turn.verdict == Verdict.KEY_TAKEN || turn.verdict == Verdict.NOT_JUDGED)
+                    attempt.had(turn -> turn.verdict == Verdict.KEY_TAKEN || turn.verdict == Verdict.NOT_JUDGED
+                            || turn.mayCountAsAnother)
                             || heldBeside(attempt).anyMatch(other -> !areSame(attempt.append, other.append));
             default -> true;
         };
