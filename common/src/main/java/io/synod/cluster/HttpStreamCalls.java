@@ -13,14 +13,19 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a learner in another process about streams. */
 public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implements StreamCalls {
 
     /** The URL path that both {@link #streamLevel} and {@link #check} call. */
     public static final String PATH = "/peer/streams";
+
+    /** The status with which a learner refuses to check a position beyond the end of the log. */
+    public static final int BEYOND_THE_END = 416;
 
     private static final Duration LEVEL_MAX = Duration.ofSeconds(3);
     private static final Duration CHECK_MAX = Duration.ofSeconds(15);
@@ -51,6 +56,10 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
             throw new ImpossibleException(AppendOutcome.Obstacle.OTHER_LOG,
                     refusal(answer.statusCode(), answer.body()));
         }
+        if (answer.statusCode() == BEYOND_THE_END) {
+            throw new ImpossibleException(AppendOutcome.Obstacle.BEYOND_THE_END,
+                    Objects.requireNonNullElse(detailOf(answer.body()), "a position lies beyond the end of the log"));
+        }
         if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException(refusal(answer.statusCode(), answer.body()));
         }
@@ -59,10 +68,15 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
 
     /** Returns an error message with the HTTP status and the {@code detail} field of the response body. */
     public static String refusal(int status, byte[] body) {
-        Matcher detail = DETAIL.matcher(new String(body, StandardCharsets.UTF_8));
-        return "it answers " + status + (detail.find() ? ": " + detail.group(1) : "")
+        String detail = detailOf(body);
+        return "it answers " + status + (detail != null ? ": " + detail : "")
                 + (status == HttpURLConnection.HTTP_UNAUTHORIZED
                         ? "; a service shows the token of paxos.security.http-token-file" : "");
+    }
+
+    private static @Nullable String detailOf(byte[] body) {
+        Matcher detail = DETAIL.matcher(new String(body, StandardCharsets.UTF_8));
+        return detail.find() ? detail.group(1) : null;
     }
 
     @Override

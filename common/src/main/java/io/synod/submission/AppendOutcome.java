@@ -44,6 +44,8 @@ public sealed interface AppendOutcome {
         GONE,
         /** A position in the append belongs to another log (rule T11). */
         OTHER_LOG,
+        /** A position in the append lies beyond the end of the log (rule T13). */
+        BEYOND_THE_END,
         /** The append would exceed the limit on the log's number of consumers (rule T8). */
         TOO_MANY_CONSUMERS,
         /** No learner answered in time. */

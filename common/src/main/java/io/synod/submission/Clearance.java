@@ -19,39 +19,58 @@ public final class Clearance {
     private final @Nullable LogId confirmed;
     private final boolean hasDecided;
     private final long decidedNanos;
+    /** The client has seen that {@link #seenIn} is decided before this instance; 0 if it has seen nothing. */
+    private final long seenUpTo;
+    private final LogId seenIn;
 
     Clearance(SubmissionRules rules) {
-        this(rules, null, false, 0);
+        this(rules, null, false, 0, LogId.UNKNOWN, 0);
     }
 
-    private Clearance(SubmissionRules rules, @Nullable LogId confirmed, boolean hasDecided, long decidedNanos) {
+    private Clearance(SubmissionRules rules, @Nullable LogId confirmed, boolean hasDecided, long decidedNanos,
+            LogId seenIn, long seenUpTo) {
         this.rules = rules;
         this.confirmed = confirmed;
         this.hasDecided = hasDecided;
         this.decidedNanos = decidedNanos;
+        this.seenIn = seenIn;
+        this.seenUpTo = seenUpTo;
     }
 
     /**
-     * Returns whether labeled values or an append may be submitted without a call of {@link SubmissionMachine#clear}.
+     * Returns what a call of {@link SubmissionMachine#clear} would: the log that an append may reach, which is
+     * {@link LogId#UNKNOWN} if any will do. Returns null if that call is needed.
      *
-     * @param named the log that the append's positions belong to; {@link LogId#UNKNOWN} if the caller names no log
+     * @param append null for labeled values
      * @param present the log that the client's node is in
      */
-    public boolean covers(LogId named, LogId present, long nowNanos) {
-        return hasStreams(present) && trustsPositions(named, present, nowNanos);
+    public @Nullable LogId logFor(@Nullable EncodedAppend append, LogId present, long nowNanos) {
+        return hasStreams(present) ? trustedLog(append, present, nowNanos) : null;
     }
 
     boolean hasStreams(LogId present) {
         return confirmed != null && rules.stillHasStreams(confirmed, present);
     }
 
-    boolean trustsPositions(LogId named, LogId present, long nowNanos) {
-        return !named.isKnown()
-                || rules.trustsPositions(named, present, hasDecided ? nowNanos - decidedNanos : Long.MAX_VALUE);
+    /** Returns the log in which an append's positions are valid; null if a learner must say (rules T11, T13). */
+    @Nullable
+    LogId trustedLog(@Nullable EncodedAppend append, LogId present, long nowNanos) {
+        if (append == null) {
+            return LogId.UNKNOWN;
+        }
+        if (append.log().isKnown() && !rules.trustsPositions(append.log(), present,
+                hasDecided ? nowNanos - decidedNanos : Long.MAX_VALUE)) {
+            return null;
+        }
+        if (append.append().positions().isEmpty()) {
+            return append.log();
+        }
+        return present.isKnown() && present.equals(seenIn) && rules.hasReached(append.append(), seenUpTo) ? present
+                : null;
     }
 
     Clearance withStreamsIn(LogId log) {
-        return new Clearance(rules, log, hasDecided, decidedNanos);
+        return new Clearance(rules, log, hasDecided, decidedNanos, seenIn, seenUpTo);
     }
 
     /** Ties a confirmation that came before the client knew its log's id to the present log. */
@@ -60,6 +79,10 @@ public final class Clearance {
     }
 
     Clearance withAppendDecidedAt(long nowNanos) {
-        return new Clearance(rules, confirmed, true, nowNanos);
+        return new Clearance(rules, confirmed, true, nowNanos, seenIn, seenUpTo);
+    }
+
+    Clearance withSeen(LogId log, long next) {
+        return new Clearance(rules, confirmed, hasDecided, decidedNanos, log, next);
     }
 }

@@ -23,6 +23,9 @@ public interface ClientLane {
     /** As {@link Client#expectLog}. */
     boolean expectLog(LogId log);
 
+    /** As {@link Client#next}, if the client is in the given log; otherwise 0. */
+    long nextIn(LogId log);
+
     /** Returns the lane of a client that has the given number, from 0. */
     static ClientLane of(Client client, int lane) {
         return new ClientLane() {
@@ -39,6 +42,11 @@ public interface ClientLane {
             @Override
             public boolean expectLog(LogId log) {
                 return client.expectLog(log);
+            }
+
+            @Override
+            public long nextIn(LogId log) {
+                return client.logId().equals(log) ? client.next() : 0;
             }
         };
     }

@@ -10,6 +10,7 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Deterministic;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +127,7 @@ public final class SubmissionMachine {
 
     /**
      * Makes sure that the cluster supports streams (rule T12), and that an append's positions are valid in the present
-     * log (rule T11). The learners are asked only what the present clearance does not cover. The call ends with
+     * log (rules T11, T13). The learners are asked only what the present clearance does not cover. The call ends with
      * {@link SubmissionEffect.Cleared}, or with a {@link SubmissionEffect.Answered} that says why it has failed.
      *
      * @param append the append that the caller wants to submit; null if the caller wants to submit labeled values
@@ -146,14 +147,21 @@ public final class SubmissionMachine {
     }
 
     private void clearPositions(Object caller, @Nullable EncodedAppend append) {
-        if (append == null || clearance.trustsPositions(append.log(), presentLog.get(), inputNanos)) {
-            effects.addLast(new SubmissionEffect.Cleared(caller, append == null ? LogId.UNKNOWN : append.log()));
+        noteSeen();
+        LogId trusted = clearance.trustedLog(append, presentLog.get(), inputNanos);
+        if (trusted != null) {
+            effects.addLast(new SubmissionEffect.Cleared(caller, trusted));
         } else {
-            questions.check(append.log(), append.append(),
+            questions.check(Objects.requireNonNull(append).log(), append.append(),
                     answer -> effects.addLast(answer instanceof LearnerAnswer.Found found
                             ? new SubmissionEffect.Cleared(caller, found.findings().log())
                             : new SubmissionEffect.Answered(caller, answer)));
         }
+    }
+
+    private void noteSeen() {
+        LogId present = presentLog.get();
+        clearance = clearance.withSeen(present, client.nextIn(present));
     }
 
     /**
@@ -198,6 +206,7 @@ public final class SubmissionMachine {
         if (caller instanceof AppendAttempts.Attempt attempt) {
             if (outcome instanceof ValueOutcome.Decided) {
                 clearance = clearance.withAppendDecidedAt(inputNanos);
+                noteSeen();
             }
             appends.onOutcome(attempt, outcome);
         } else {

@@ -5,6 +5,7 @@ import io.synod.client.ValueKey;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Deterministic;
 import java.util.concurrent.TimeUnit;
 
@@ -89,5 +90,13 @@ class SubmissionRules {
      */
     boolean trustsPositions(LogId named, LogId present, long sinceDecidedNanos) {
         return named.equals(present) && sinceDecidedNanos < FRESH_NANOS;
+    }
+
+    /**
+     * Returns whether a client that has seen the log up to the instance {@code next} knows that none of an append's
+     * positions lies beyond the end. Otherwise a learner must say, because the client may lag behind (rule T13).
+     */
+    boolean hasReached(AtomicAppend append, long next) {
+        return append.positionBeyond(next) == null;
     }
 }

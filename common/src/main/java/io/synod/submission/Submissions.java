@@ -228,6 +228,7 @@ public final class Submissions implements OutputSink {
      * <p>The first call asks the learners whether they support streams, as does the first call after the log has
      * changed. If the caller names a {@code log}, a learner is also asked whether that is still the cluster's log. This
      * question is skipped if the client writes to that log and one of its appends was decided in the last two seconds.
+     * A learner is always asked about a position that the client has not seen the log reach.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} means the present log
@@ -257,16 +258,16 @@ public final class Submissions implements OutputSink {
 
     /** Returns the log in which the append's positions are valid. */
     private LogId clear(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
-        LogId named = append == null ? LogId.UNKNOWN : append.log();
-        if (clearance.covers(named, presentLog.get(), System.nanoTime())) {
-            return named;
+        LogId covered = clearance.logFor(append, presentLog.get(), System.nanoTime());
+        if (covered != null) {
+            return covered;
         }
         SubmissionEffect end = await((call, nowNanos) -> machine.clear(call, append, nowNanos));
         // A node that has ended refuses whatever the caller submits next, and that refusal names the true reason.
         if (end instanceof SubmissionEffect.Answered failed && !hasEnded()) {
             var unused = findingsOrThrow(failed.answer());
         }
-        return end instanceof SubmissionEffect.Cleared cleared ? cleared.log() : named;
+        return end instanceof SubmissionEffect.Cleared cleared ? cleared.log() : LogId.UNKNOWN;
     }
 
     /**
@@ -274,7 +275,8 @@ public final class Submissions implements OutputSink {
      * waits for the answer, and submits nothing.
      *
      * @param log the log that the positions belong to; {@link LogId#UNKNOWN} means the present log
-     * @throws ImpossibleException if a position belongs to another log, no learner answers, or the node has ended
+     * @throws ImpossibleException if a position belongs to another log or lies beyond the end of the log, no learner
+     *     answers, or the node has ended
      */
     public AppendFindings check(LogId log, AtomicAppend append) throws ImpossibleException, InterruptedException {
         SubmissionEffect end = await((call, nowNanos) -> machine.check(call, log, append, nowNanos));

@@ -2,6 +2,7 @@ package io.synod.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.client.Admission;
 import io.synod.client.Client;
 import io.synod.client.ClientOutput;
 import io.synod.client.ClientSettings;
@@ -62,6 +63,7 @@ class SubmissionMachineTests {
         private int levelsAsked;
         private String name = "learner 0";
         private boolean isOwn;
+        private long next = Long.MAX_VALUE;
 
         @Override
         public int streamLevel() throws IOException {
@@ -75,6 +77,9 @@ class SubmissionMachineTests {
             requireAnswer();
             if (log.isKnown() && !log.equals(LOG)) {
                 throw new ImpossibleException(Obstacle.OTHER_LOG, "of another log");
+            }
+            if (append.positionBeyond(next) != null) {
+                throw new ImpossibleException(Obstacle.BEYOND_THE_END, "beyond the end");
             }
             return new AppendFindings(LOG, List.of(new Finding(kind, LATER)), List.of(consumer), consumerCount);
         }
@@ -102,12 +107,38 @@ class SubmissionMachineTests {
             ClientSettings.of(new ClusterLayout(1, 1, 1, false), Quorums.majority(1)), new SplittableRandom(1));
     private LogId presentLog = LOG;
     private LogId logOfPositions = LOG;
+    private long seenUpTo = READ.instance();
     private long nowNanos;
     private SubmissionMachine machine = machine(new SubmissionRules());
 
     private SubmissionMachine machine(SubmissionRules rules) {
-        return new SubmissionMachine(ClientLane.of(client, 0), DEADLINE_NANOS, () -> presentLog, () -> learners,
+        return new SubmissionMachine(new SeeingLane(), DEADLINE_NANOS, () -> presentLog, () -> learners,
                 new SplittableRandom(2), rules);
+    }
+
+    /** The client has no cluster, so the test says how far the client has seen the log. */
+    private final class SeeingLane implements ClientLane {
+        private final ClientLane lane = ClientLane.of(client, 0);
+
+        @Override
+        public Admission submit(List<Bytes> values, long atNanos) {
+            return lane.submit(values, atNanos);
+        }
+
+        @Override
+        public Admission submit(ValueKey key, Bytes value, long atNanos) {
+            return lane.submit(key, value, atNanos);
+        }
+
+        @Override
+        public boolean expectLog(LogId log) {
+            return lane.expectLog(log);
+        }
+
+        @Override
+        public long nextIn(LogId log) {
+            return log.equals(LOG) ? seenUpTo : 0;
+        }
     }
 
     private List<SubmissionEffect> effects() {
@@ -280,10 +311,33 @@ class SubmissionMachineTests {
     @Test
     void t11PositionsAreTrustedOnlyInThePresentLogAndSoonAfterADecidedAppend() {
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
-        assertThat(machine.clearance().covers(LOG, LOG, SubmissionRules.FRESH_NANOS - 1)).isTrue();
-        assertThat(machine.clearance().covers(LOG, LOG, SubmissionRules.FRESH_NANOS)).isFalse();
-        assertThat(machine.clearance().covers(new LogId(8), LOG, 0)).isFalse();
-        assertThat(machine.clearance().covers(LogId.UNKNOWN, LOG, SubmissionRules.FRESH_NANOS)).isTrue();
+        Clearance clearance = machine.clearance();
+        assertThat(clearance.logFor(append(null), LOG, SubmissionRules.FRESH_NANOS - 1)).isEqualTo(LOG);
+        assertThat(clearance.logFor(append(null), LOG, SubmissionRules.FRESH_NANOS)).isNull();
+        assertThat(clearance.logFor(append(null).in(new LogId(8)), LOG, 0)).isNull();
+        assertThat(clearance.logFor(append(null).in(LogId.UNKNOWN), LOG, SubmissionRules.FRESH_NANOS)).isEqualTo(LOG);
+    }
+
+    @Test
+    void t13OnlyALearnerRefusesAPositionThatTheClientHasNotSeen() {
+        logOfPositions = LogId.UNKNOWN;
+        seenUpTo = READ.instance() - 1;
+        learner.next = seenUpTo;
+        isImpossible(submit(null), Obstacle.BEYOND_THE_END, "beyond the end");
+
+        learner.next = READ.instance();
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+    }
+
+    @Test
+    void t13NoLearnerIsAskedAboutAPositionThatTheClientHasSeen() {
+        logOfPositions = LogId.UNKNOWN;
+        seenUpTo = READ.instance() - 1;
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+
+        learner.isSilent = true;
+        seenUpTo = READ.instance();
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
     }
 
     @Test

@@ -114,7 +114,8 @@ public final class Append<T> {
 
     /**
      * Adds the condition that a stream has no value at or after a position. The append does not have to write to that
-     * stream. An append can have at most 100 conditions.
+     * stream. An append can have at most 100 conditions. It fails with a {@link SynodException} if the position lies
+     * beyond the end of the log.
      */
     public Append<T> ifUnchanged(String stream, Position since) {
         return new Append<>(values, plus(conditions, new Condition(stream, since)), moves, key);
@@ -125,7 +126,8 @@ public final class Append<T> {
      * consumer is at {@code from}. An append can have at most 16 moves.
      *
      * @param from the consumer's current position, or null if the consumer does not exist yet
-     * @param to the consumer's new position, or null to delete the consumer
+     * @param to the consumer's new position, which must not lie beyond the end of the log, or null to delete the
+     *     consumer
      */
     public Append<T> moving(String consumer, @Nullable Position from, @Nullable Position to) {
         return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to)), key);

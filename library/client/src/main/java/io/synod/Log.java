@@ -188,7 +188,7 @@ public final class Log<T> {
         return switch (impossible.obstacle()) {
             case GONE, OTHER_LOG -> new LogGoneException(impossible.message());
             case UNAVAILABLE -> new RefusedException(RefusedException.Reason.UNAVAILABLE, impossible.message());
-            case NOT_UPGRADED, TOO_MANY_CONSUMERS -> new SynodException(impossible.message());
+            case NOT_UPGRADED, BEYOND_THE_END, TOO_MANY_CONSUMERS -> new SynodException(impossible.message());
         };
     }
 

@@ -120,16 +120,8 @@ public final class ConsumersCommand implements Callable<Integer> {
     /** A learner resolves the words and the time, and refuses what it has not retained. */
     private Place placeOf(String text, ClusterFile file) {
         JsonNode page = get(file, "/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
-        long end = page.path("lastInstance").asLong() + 1;
-        if (!text.matches("\\d+(:\\d+)?")) {
-            return new Place(page.at("/values/0/instance").asLong(end), 0);
-        }
-        Place place = StreamClient.place("POSITION", text);
-        if (place.instance() > end) {
-            throw new CommandFailure(ExitStatus.REFUSED,
-                    "POSITION is " + place + ", and the log ends before instance " + end);
-        }
-        return place;
+        return text.matches("\\d+(:\\d+)?") ? StreamClient.place("POSITION", text)
+                : new Place(page.at("/values/0/instance").asLong(page.path("lastInstance").asLong() + 1), 0);
     }
 
     private void print(JsonNode listing, PrintWriter out) {

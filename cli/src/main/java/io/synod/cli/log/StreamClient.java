@@ -71,7 +71,7 @@ final class StreamClient implements AutoCloseable {
         return new CommandFailure(switch (impossible.obstacle()) {
             case GONE -> ExitStatus.GONE;
             case UNAVAILABLE -> ExitStatus.UNREACHABLE;
-            case NOT_UPGRADED, OTHER_LOG, TOO_MANY_CONSUMERS -> ExitStatus.REFUSED;
+            case NOT_UPGRADED, OTHER_LOG, BEYOND_THE_END, TOO_MANY_CONSUMERS -> ExitStatus.REFUSED;
         }, impossible.message());
     }
 

@@ -9,6 +9,7 @@ import io.synod.learner.Delivered;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSettings;
+import io.synod.learner.LearnerStarted;
 import io.synod.proposer.Proposer;
 import io.synod.proposer.ProposerSettings;
 import io.synod.protocol.ClusterLayout;
@@ -55,6 +56,7 @@ final class MemoryCluster implements AutoCloseable {
     private final EventLoop replicaLoop;
     private final EventLoop clientLoop;
     private final Submissions submissions;
+    private volatile LogId logId = LogId.UNKNOWN;
 
     MemoryCluster() {
         replicaLoop = loop(host, NodeType.REPLICA, 11, this::note, List.of(
@@ -65,8 +67,13 @@ final class MemoryCluster implements AutoCloseable {
                         new SplittableRandom(4))));
         List<OutputSink> sinks = new ArrayList<>();
         clientLoop = loop(host.neighbour(), NodeType.CLIENT, 13, OutputSink.toAll(sinks), List.of(client));
-        submissions = new Submissions(client, clientLoop, DEADLINE_NANOS, () -> LogId.UNKNOWN,
+        submissions = new Submissions(client, clientLoop, DEADLINE_NANOS, () -> logId,
                 () -> List.of(new OneStream()));
+        sinks.add(output -> {
+            if (output instanceof LearnerStarted started) {
+                logId = started.logId();
+            }
+        });
         sinks.add(submissions);
     }
 
@@ -101,7 +108,7 @@ final class MemoryCluster implements AutoCloseable {
 
         @Override
         public AppendFindings check(LogId named, AtomicAppend append) {
-            return new AppendFindings(new LogId(1),
+            return new AppendFindings(logId,
                     List.of(new AppendFindings.Finding(AppendFindings.Kind.CHANGED, written().getFirst().place)),
                     List.of(), 0);
         }

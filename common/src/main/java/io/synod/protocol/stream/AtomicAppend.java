@@ -104,6 +104,16 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
                 .filter(place -> !place.isNowhere()).toList();
     }
 
+    /**
+     * Returns the first of the {@link #positions} that nobody can have read up to (rule T13); null if there is none.
+     *
+     * @param next the instance after the last one that is known to be decided
+     */
+    public @Nullable Place positionBeyond(long next) {
+        Place end = new Place(next, 0);
+        return positions().stream().filter(end::isBefore).findFirst().orElse(null);
+    }
+
     /** Returns the append's value at an index, encoded as a {@link LabeledValue}. */
     public Bytes value(int index) {
         return values.get(index).slice(Integer.BYTES, values.get(index).length() - Integer.BYTES);

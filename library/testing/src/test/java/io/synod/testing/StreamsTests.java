@@ -17,6 +17,7 @@ import io.synod.Position;
 import io.synod.RefusedException;
 import io.synod.StreamEntry;
 import io.synod.Synod;
+import io.synod.SynodException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -100,6 +101,22 @@ class StreamsTests {
                 .isInstanceOf(ConflictException.class);
         log.append(Append.of("two").to("b").ifUnchanged(untouched)).join();
         assertThat(log.stream().read().values()).containsExactly("one", "two");
+    }
+
+    @Test
+    void aConditionOrAMoveBeyondTheEndOfTheLogIsRefused(TestCluster cluster, Synod synod) {
+        Log<String> log = synod.log(Codec.TEXT);
+        Position offered = log.append(Append.of("offered").to("seat")).join();
+        Position beyond = new Position(offered.log(), offered.instance() + 5_000, 0);
+
+        for (Append<String> append : List.of(Append.of("sold").to("seat").ifUnchanged("seat", beyond),
+                Append.of("billed").moving("billing", null, beyond))) {
+            assertThat(failureOf(log.append(append))).isInstanceOf(SynodException.class)
+                    .hasMessageContaining("beyond the end of the log");
+        }
+        History<String> history = log.stream("seat").read();
+        cluster.connect().log(Codec.TEXT).append(Append.of("sold").to("seat").ifUnchanged(history)).join();
+        assertThat(log.stream().read().values()).containsExactly("offered", "sold");
     }
 
     @Test

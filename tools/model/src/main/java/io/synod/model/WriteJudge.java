@@ -81,6 +81,10 @@ final class WriteJudge {
 
     private void checkConditions(Entry entry) {
         for (Write.Condition condition : entry.submitted().write.conditions()) {
+            if (condition.unchangedSince().compareTo(new Place(entry.place().instance(), 0)) > 0) {
+                violations.add(Promise.CONDITION, "%s names %s, which lay beyond the end of the log", entry,
+                        condition.unchangedSince());
+            }
             // A write that this log has inherited is judged with the log that took it.
             if (content.log.owner(entry.place()).equals(content.log)
                     && logs.isForeign(condition.log(), condition.unchangedSince(), content.log)) {

@@ -140,6 +140,16 @@ class ValuePromisesTests {
     }
 
     @Test
+    void aConditionNamesNoPlaceBeyondTheEndOfTheLog() {
+        history.write("writer", Write.of(Value.of("a")).ifUnchanged("seat", Scene.at(1)))
+                .acknowledged(null, Scene.at(1));
+        assertThat(scene.broken()).isEmpty();
+        history.write("writer", Write.of(Value.of("b")).ifUnchanged("seat", new Place(2, 1)))
+                .acknowledged(null, Scene.at(2));
+        assertThat(scene.broken()).containsExactly(Promise.CONDITION);
+    }
+
+    @Test
     void aConflictHasACause() {
         scene.submit("a", "seat").acknowledged(null, Scene.at(1));
         history.write("writer", Write.of(Value.of("b")).ifUnchanged("seat", Scene.at(1))).conflicted();

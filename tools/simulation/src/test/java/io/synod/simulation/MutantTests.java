@@ -114,6 +114,8 @@ class MutantTests {
                         SubmissionMutants.submitsAnUnknownAppendAgain()),
                 mutant("takes every failed condition for a conflict", Mix.STREAMS, 50,
                         SubmissionMutants.takesEveryFailedConditionForAConflict()),
+                mutant("trusts positions beyond the end", Mix.STREAMS, 50,
+                        SubmissionMutants.trustsPositionsBeyondTheEnd()),
                 mutant("moves a condition past what is gone", Mix.STREAMS, 100,
                         SubmissionMutants.movesAConditionPastWhatIsGone()),
                 mutant("lets an append reach another log", Mix.RECOVERIES, 200,

@@ -3,6 +3,7 @@ package io.synod.submission;
 import io.synod.client.ValueKey;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.simulation.Roles;
 import java.util.List;
 import java.util.function.Supplier;
@@ -79,6 +80,16 @@ public final class SubmissionMutants {
             @Override
             boolean staysInLog(LogId ofPositions) {
                 return false;
+            }
+        });
+    }
+
+    /** No learner is asked about a position that the client has not seen. */
+    public static Roles trustsPositionsBeyondTheEnd() {
+        return with(new SubmissionRules() {
+            @Override
+            boolean hasReached(AtomicAppend append, long next) {
+                return true;
             }
         });
     }

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 class StreamsIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
+    private static final String BEYOND = "5000000:0";
     private static final String LEARNER = "learner-0";
     private static final String CLIENT = "client-0";
 
@@ -114,6 +115,8 @@ class StreamsIT {
             assertThat(frames.poll(30, TimeUnit.SECONDS)).contains("\"instance\"");
             submitting.sendText("{\"number\":2,\"append\":" + cancelling(outdated) + "}", true).join();
             assertThat(frames.poll(30, TimeUnit.SECONDS)).contains("\"problem\":\"conflict\"", "booking-17");
+            submitting.sendText("{\"number\":3,\"append\":" + cancelling(BEYOND) + "}", true).join();
+            assertThat(frames.poll(30, TimeUnit.SECONDS)).contains("\"problem\":\"bad-request\"", "beyond the end");
             submitting.abort();
             WebSocket reading = http.newWebSocketBuilder()
                     .buildAsync(URI.create(
@@ -135,6 +138,15 @@ class StreamsIT {
                 .requireStatus(400).text()).contains("1000");
         assertThat(cluster.post(CLIENT, "/api/appends", "{\"values\":[{\"value\":\"x\"}],\"iff\":[]}")
                 .requireStatus(400).text()).contains("no other members");
+        for (String service : List.of(CLIENT, LEARNER)) {
+            assertThat(cluster.post(service, "/api/appends", cancelling(BEYOND)).requireStatus(400).text())
+                    .contains("the position " + BEYOND + " lies beyond the end of the log");
+        }
+        for (Synod.Result refused : List.of(cluster.synod().run("submit", "x", "--if-unchanged", "s=" + BEYOND),
+                cluster.synod().run("consumers", "set", "early", BEYOND))) {
+            assertThat(refused.exit()).isEqualTo(3);
+            assertThat(refused.err()).contains("beyond the end");
+        }
         assertThat(valuesOf(cluster, "from=1")).isEqualTo(before);
     }
 

@@ -1,5 +1,6 @@
 package io.synod.node.client;
 
+import io.synod.cluster.HttpStreamCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.node.reading.StreamChecks;
@@ -28,6 +29,9 @@ public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls {
         try {
             return checks.check(log.toString(), append);
         } catch (ProblemException e) {
+            if (e.status() == HttpStreamCalls.BEYOND_THE_END) {
+                throw new ImpossibleException(AppendOutcome.Obstacle.BEYOND_THE_END, String.valueOf(e.getMessage()));
+            }
             if (e.type() == ProblemType.OTHER_LOG) {
                 throw new ImpossibleException(AppendOutcome.Obstacle.OTHER_LOG, String.valueOf(e.getMessage()));
             }

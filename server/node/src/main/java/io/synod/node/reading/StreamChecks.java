@@ -1,5 +1,6 @@
 package io.synod.node.reading;
 
+import io.synod.cluster.HttpStreamCalls;
 import io.synod.learner.ConsumerPosition;
 import io.synod.learner.LogState;
 import io.synod.learner.index.StreamIndex;
@@ -108,6 +109,13 @@ public final class StreamChecks {
         awaitPresent();
         append.positions().forEach(
                 place -> ReadProblems.requireSameLog(log, logId, new LogPosition(place.instance(), place.index())));
+        // This learner now has all that any learner had served when the question came (rule T13).
+        long end = log.last() + 1;
+        Place beyond = append.positionBeyond(end);
+        if (beyond != null) {
+            throw new ProblemException(HttpStreamCalls.BEYOND_THE_END, ProblemType.BAD_REQUEST, "the position " + beyond
+                    + " lies beyond the end of the log, which is " + end + ":0; use the position that a read gave");
+        }
         long endNanos = System.nanoTime() + SEARCH_NANOS;
         List<ConsumerPosition> all = append.moves().isEmpty() ? List.of() : consumers.ask(LogState::consumers);
         return new AppendFindings(log.logId(),

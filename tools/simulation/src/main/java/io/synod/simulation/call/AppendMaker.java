@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes up the appends of all users of a run. Their conditions and moves are fresh, stale or just on the edge, and some
- * have positions of a log that has ended since.
+ * Makes up the appends of all users of a run. Their conditions and moves are fresh, stale or just on the edge. Some
+ * have positions of a log that has ended since, or beyond the end of the log.
  */
 public final class AppendMaker {
 
@@ -149,6 +149,7 @@ public final class AppendMaker {
             case 0 -> end;
             case 1, 2 -> end.isNowhere() ? end : new Place(end.instance(), end.index() + 1);
             case 3, 4 -> new Place(Math.max(1, present().instance() - random.logBetween(1, BEHIND_MAX)), 0);
+            case 5 -> random.chance(0.3) ? beyondTheEnd() : present();
             default -> present();
         };
     }
@@ -160,10 +161,16 @@ public final class AppendMaker {
                 String name = "c" + consumer;
                 Place from = random.chance(0.9) ? log.streams().consumers().getOrDefault(name, Place.NOWHERE)
                         : Place.NOWHERE;
-                moves.add(new AtomicAppend.Move(name, from, random.chance(0.9) ? present() : Place.NOWHERE));
+                moves.add(new AtomicAppend.Move(name, from,
+                        random.chance(0.9) ? present() : random.chance(0.7) ? Place.NOWHERE : beyondTheEnd()));
             }
         }
         return moves;
+    }
+
+    /** The log may or may not reach this position before the append is checked. */
+    private Place beyondTheEnd() {
+        return new Place(present().instance() + random.logBetween(1, BEHIND_MAX) - 1, 1);
     }
 
     private Place present() {

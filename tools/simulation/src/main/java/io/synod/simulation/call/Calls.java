@@ -117,9 +117,9 @@ public final class Calls {
 
     private void clear(@Nullable EncodedAppend append, Consumer<LogId> cleared,
             Consumer<AppendOutcome.Impossible> failed) {
-        LogId named = append == null ? LogId.UNKNOWN : append.log();
-        if (machine.clearance().covers(named, host.presentLog(), host.nowNanos())) {
-            cleared.accept(named);
+        LogId covered = machine.clearance().logFor(append, host.presentLog(), host.nowNanos());
+        if (covered != null) {
+            cleared.accept(covered);
         } else {
             Asking caller = new Asking(cleared, answer -> failed.accept(((LearnerAnswer.Denied) answer).outcome()));
             queue(nowNanos -> machine.clear(caller, append, nowNanos));

@@ -145,6 +145,10 @@ public final class LearnerDesk implements ClusterListener {
             ServedLog log = service().log();
             try {
                 append.positions().forEach(position -> log.requireSameLog(named, position));
+                Place beyond = append.positionBeyond(log.last() + 1);
+                if (beyond != null) {
+                    throw new ImpossibleException(AppendOutcome.Obstacle.BEYOND_THE_END, beyond.toString());
+                }
                 List<ConsumerPosition> all = service().learner().logState().consumers();
                 return new AppendFindings(log.logId(),
                         append.conditions().stream().map(condition -> search(log, condition)).toList(),

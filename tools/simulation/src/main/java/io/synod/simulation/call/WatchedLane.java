@@ -68,6 +68,11 @@ final class WatchedLane implements ClientLane {
         return lane.expectLog(log);
     }
 
+    @Override
+    public long nextIn(LogId log) {
+        return lane.nextIn(log);
+    }
+
     /** Takes an output of this lane. */
     void output(ClientOutput output) {
         switch (output) {

@@ -86,9 +86,16 @@ public final class Writes implements ClusterListener {
     /** Submits an append. */
     public void append(Calls calls, String caller, Append append, Consumer<AppendOutcome> then) {
         WriteCall call = append.write == null ? null : begin(caller, append.write);
+        long endInstance = log.decided().watermark() + 1;
         calls.append(append.append, append.key == null ? null : Bytes.ofUtf8(append.key), append.log, outcome -> {
             if (call != null) {
                 end(call, outcome);
+            }
+            if (outcome instanceof AppendOutcome.Impossible refusal
+                    && refusal.obstacle() == AppendOutcome.Obstacle.BEYOND_THE_END) {
+                // A new log may be shorter than the one that the positions were read from.
+                checks.that(!continuations.isEmpty() || append.append.positionBeyond(endInstance) != null, "T13",
+                        "%s was refused, although the log had reached instance %d", refusal, endInstance);
             }
             // An append under a key may be answered with the place of another one, whose positions differ.
             if (append.key == null && outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided decided)) {
@@ -125,8 +132,12 @@ public final class Writes implements ClusterListener {
         }
     }
 
-    /** A log takes positions of another log only if it has taken over everything before them. */
+    /** A log takes no position beyond its end, and one of another log only if it has taken over all before it. */
     private void checkPositions(Append append, ValueOutcome.Decided decided) {
+        for (var position : append.append.positions()) {
+            checks.that(position.instance() < decided.instance() + (position.index() == 0 ? 1 : 0), "T13",
+                    "%s has taken an append with the position %s, which nobody can have read", decided, position);
+        }
         if (!append.log.isKnown() || append.log.equals(decided.log())) {
             return;
         }
