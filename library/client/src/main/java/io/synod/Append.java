@@ -14,12 +14,17 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain Log#append(Append) appended}.
  *
  * <pre>{@code
- * log.append(Append.of(cancelled).to("booking-17", "show-3").ifUnchanged(history)).join();
+ * log.append(Append.of(cancelled).and(refunded).allTo("booking-17").ifUnchanged(history)).join();
  * }</pre>
  */
 public final class Append<T> {
 
-    record Value<T>(T value, Labels labels) {}
+    record Value<T>(T value, Labels labels) {
+
+        Value<T> in(List<String> streams) {
+            return new Value<>(value, new Labels(joined(labels.streams(), streams), labels.headers()));
+        }
+    }
 
     record Condition(String stream, Position since) {}
 
@@ -30,21 +35,26 @@ public final class Append<T> {
     final List<Move> moves;
     final @Nullable String key;
 
-    private Append(List<Value<T>> values, List<Condition> conditions, List<Move> moves, @Nullable String key) {
+    /** The streams that each value belongs to, also a value that is added later. */
+    private final List<String> streamsOfAll;
+
+    private Append(List<Value<T>> values, List<Condition> conditions, List<Move> moves, @Nullable String key,
+            List<String> streamsOfAll) {
         this.values = values;
         this.conditions = conditions;
         this.moves = moves;
         this.key = key;
+        this.streamsOfAll = streamsOfAll;
     }
 
     /** Begins an append with one value. */
     public static <T> Append<T> of(T value) {
-        return new Append<>(List.of(new Value<>(value, Labels.NONE)), List.of(), List.of(), null);
+        return new Append<>(List.of(new Value<>(value, Labels.NONE)), List.of(), List.of(), null, List.of());
     }
 
     /** Begins an append without a value. */
     public static <T> Append<T> empty() {
-        return new Append<>(List.of(), List.of(), List.of(), null);
+        return new Append<>(List.of(), List.of(), List.of(), null, List.of());
     }
 
     private static <E> List<E> plus(List<E> list, E element) {
@@ -54,22 +64,40 @@ public final class Append<T> {
         return longer;
     }
 
+    private static List<String> joined(List<String> first, List<String> second) {
+        List<String> all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
+    }
+
     /** Adds a value. An append can have at most 1,000 values. */
     public Append<T> and(T value) {
-        return new Append<>(plus(values, new Value<>(value, Labels.NONE)), conditions, moves, key);
+        Value<T> added = new Value<>(value, Labels.NONE).in(streamsOfAll);
+        return new Append<>(plus(values, added), conditions, moves, key, streamsOfAll);
     }
 
     /**
-     * Assigns the most recently added value to streams. A value can belong to at most 8 streams.
+     * Assigns every value of this append to streams, whether the value was added before this call or is added after it.
+     * {@link #to} can assign a single value to further streams.
+     *
+     * @param streams the names of the streams, with the limits that {@link #to} gives
+     */
+    public Append<T> allTo(String... streams) {
+        List<String> names = List.of(streams);
+        return new Append<>(values.stream().map(value -> value.in(names)).toList(), conditions, moves, key,
+                joined(streamsOfAll, names));
+    }
+
+    /**
+     * Assigns only the most recently added value to streams; {@link #allTo} assigns all values. A value can belong to
+     * at most 8 streams.
      *
      * @param streams the names of the streams. Each name has 1 to 255 bytes of UTF-8, has no control characters, and
      *     does not end in an asterisk
      * @throws IllegalStateException if the append has no value
      */
     public Append<T> to(String... streams) {
-        List<String> all = new ArrayList<>(last().labels.streams());
-        all.addAll(List.of(streams));
-        return withLabels(new Labels(all, last().labels.headers()));
+        return withLabels(last().in(List.of(streams)).labels);
     }
 
     /**
@@ -93,7 +121,7 @@ public final class Append<T> {
 
     private Append<T> withLabels(Labels labels) {
         return new Append<>(plus(values.subList(0, values.size() - 1), new Value<>(last().value, labels)), conditions,
-                moves, key);
+                moves, key, streamsOfAll);
     }
 
     /**
@@ -118,7 +146,7 @@ public final class Append<T> {
      * beyond the end of the log.
      */
     public Append<T> ifUnchanged(String stream, Position since) {
-        return new Append<>(values, plus(conditions, new Condition(stream, since)), moves, key);
+        return new Append<>(values, plus(conditions, new Condition(stream, since)), moves, key, streamsOfAll);
     }
 
     /**
@@ -130,7 +158,7 @@ public final class Append<T> {
      *     consumer
      */
     public Append<T> moving(String consumer, @Nullable Position from, @Nullable Position to) {
-        return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to)), key);
+        return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to)), key, streamsOfAll);
     }
 
     /**
@@ -138,6 +166,6 @@ public final class Append<T> {
      * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold.
      */
     public Append<T> withKey(String idempotencyKey) {
-        return new Append<>(values, conditions, moves, idempotencyKey);
+        return new Append<>(values, conditions, moves, idempotencyKey, streamsOfAll);
     }
 }

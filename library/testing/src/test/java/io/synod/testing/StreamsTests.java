@@ -75,6 +75,17 @@ class StreamsTests {
     }
 
     @Test
+    void allToAssignsEveryValueAndToOnlyTheLast(Synod synod) {
+        Log<String> log = synod.log(Codec.TEXT);
+        log.append(Append.of("a").to("first").and("b").allTo("all").and("c").to("last")).join();
+        log.append(Append.of("d").and("e").to("last")).join();
+
+        assertThat(log.stream("all").read().values()).containsExactly("a", "b", "c");
+        assertThat(log.stream("first").read().values()).containsExactly("a");
+        assertThat(log.stream("last").read().values()).containsExactly("c", "e");
+    }
+
+    @Test
     void aConflictListsEachFailedConditionAndWritesNothing(Synod synod) {
         Log<String> log = synod.log(Codec.TEXT);
         History<String> empty = log.stream("a", "b", "c").read();
