@@ -10,6 +10,8 @@ export interface Labels {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
+export const LABELS = ['streams', 'headers'];
+
 /** A value with labels of its own; see {@link labeled}. */
 export class Labeled<T> {
   constructor(readonly value: T, readonly labels: Labels) {}
@@ -17,6 +19,7 @@ export class Labeled<T> {
 
 /** Gives one value of an append streams and headers in addition to those of the whole append. */
 export function labeled<T>(value: T, labels: Labels): Labeled<T> {
+  requireKnown(labels, LABELS);
   return new Labeled(value, labels);
 }
 
@@ -127,6 +130,13 @@ function encodeConditions({ ifUnchanged }: Conditions, move: Move | undefined): 
   }
   const moves = move ? [{ consumer: move.consumer, from: move.from?.place ?? null, to: move.to.place }] : [];
   return `,"if":${JSON.stringify(streams)},"moves":${JSON.stringify(moves)},"log":"${log}"`;
+}
+
+/** Refuses members of other names, because a misspelled condition or stream would be left out silently. */
+export function requireKnown(members: object, names: readonly string[]): void {
+  for (const name in members) {
+    if (!names.includes(name)) throw new InvalidRequestError(`'${name}' is not one of ${names.join(', ')}`);
+  }
 }
 
 export function requireValues<T>(values: Values<T>): Values<T> {

@@ -35,10 +35,12 @@ export class BrowserTransport implements Transport {
     }
     const socket = await handshake(target.href.replace(/^http/, 'ws'), events, signal);
     if (socket !== undefined) return socket;
-    // A page does not see the answer to a failed handshake, but a plain request is refused for the same reasons.
-    const why = errorOfAnswer(await this.request({ method: 'GET', url, signal }));
+    // A page does not see why a handshake failed. An append without a body needs the same role, and writes nothing.
+    const headers = { 'Content-Type': 'application/json' };
+    const why = errorOfAnswer(
+      await this.request({ method: 'POST', url: `${target.origin}/api/appends`, headers, signal }));
     throw why instanceof AuthError || why instanceof Failure ? why
-      : new Failure('unreachable', 'the host answers, but the WebSocket could not be opened');
+      : new Failure('unreachable', 'the host answers, but opens no WebSocket for appends');
   }
 
   close(): void {

@@ -16,7 +16,7 @@ const NO_LOG = '0000000000000000';
 /** A learner without a quorum says so after this time, which gives a better error than its silence would. */
 const READ_POINT_WAIT_MILLIS = 3000;
 /** How long a confirmed log counts as the present one. A restore halts and restarts all members, which takes longer. */
-const LOG_TRUST_MILLIS = 1000;
+export const LOG_TRUST_MILLIS = 1000;
 
 /** The hosts of one connection string. It remembers which host served each kind of call, and asks that host first. */
 export class Cluster {

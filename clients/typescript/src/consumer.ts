@@ -1,4 +1,4 @@
-import { type Conditions, encodeAppend, type Labels, type Values } from './append.js';
+import { type Conditions, encodeAppend, LABELS, type Labels, requireKnown, type Values } from './append.js';
 import type { Appender } from './appender.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
@@ -14,8 +14,8 @@ export interface Result<T> extends Labels, Conditions {
   readonly values: Values<T>;
 }
 
-/** Returns the result of an entry; undefined if there is nothing to append. */
-export type Step<T> = (entry: Entry<T>) => Result<T> | undefined | PromiseLike<Result<T> | undefined>;
+/** Returns the result of an entry; undefined or null if there is nothing to append. */
+export type Step<T> = (entry: Entry<T>) => Result<T> | undefined | null | PromiseLike<Result<T> | undefined | null>;
 
 export interface ConsumeOptions {
   /** Ends the run after the present entry. The call then stores the position, and resolves. */
@@ -24,6 +24,7 @@ export interface ConsumeOptions {
   readonly onUnavailable?: ((error: UnavailableError) => void) | undefined;
 }
 
+const RESULT_MEMBERS = ['values', ...LABELS, 'ifUnchanged'];
 const RETRY_MILLIS = 200;
 
 /** A reader whose position is stored in the log under a name. A new one begins at the earliest retained value. */
@@ -127,7 +128,8 @@ class Run<T> {
       let entry, result;
       try {
         entry = decode();
-        result = await this.step(entry);
+        result = await this.step(entry) ?? undefined;
+        if (result !== undefined) requireKnown(result, RESULT_MEMBERS);
       } catch (error) {
         // The application's error matters more than a position that could not be stored, which only repeats entries.
         await this.#storeHandled(true).catch(() => undefined);

@@ -41,33 +41,45 @@ export class Cursor {
   #next: Position | undefined;
   /** The learner that has last reached a read point. */
   #proven: { origin: string; log: string; at: number } | undefined;
-  /** The reader is current once it has passed this instance. */
+  /** The instance of the newest read point. */
   #end = Infinity;
-  #lastInstance = 0;
+  /** Where the log ended when the last page came. */
+  #seen = { instance: 0, at: -Infinity };
+  #isCurrent = false;
+  #hasReachedTime = false;
 
-  /** @param from undefined for the beginning of the log, which must then be retained */
+  /**
+   * @param from undefined for the beginning of the log, which must then be retained
+   * @param next where an earlier cursor with the same start has stopped
+   */
   constructor(
     private readonly cluster: Cluster,
     private readonly streams: readonly string[],
     private readonly from: Start | undefined,
+    next?: Position,
   ) {
     const isValid = from instanceof Date ? !Number.isNaN(from.getTime())
       : from instanceof Position || [undefined, 'earliest', 'latest'].includes(from);
-    if (from instanceof Position) this.#next = from;
     if (!isValid) {
       throw new InvalidRequestError("from must be a Position, a valid Date, 'earliest' or 'latest'");
     }
+    this.#next = next ?? (from instanceof Position ? from : undefined);
   }
 
-  /** Whether the pages so far reach the end that the log had a moment ago. */
-  get isCurrent(): boolean {
+  /** Whether the pages so far have all that was acknowledged before the first of them was asked for. */
+  get hasPassedReadPoint(): boolean {
     return this.#next !== undefined && this.#next.instance > this.#end;
   }
 
-  /** Returns the next page. A cursor that is current waits a short time for values. */
+  /** Whether the pages so far also reach the end that the log had a moment ago. */
+  get isCurrent(): boolean {
+    return this.#isCurrent;
+  }
+
+  /** Returns the next page. At the end of the log, it waits a short time for values. */
   async page(signal: AbortSignal | undefined): Promise<Page> {
     const proven = this.#proven;
-    const waitMillis = proven !== undefined && this.isCurrent ? WAIT_MILLIS : 0;
+    const waitMillis = proven !== undefined && this.hasPassedReadPoint ? WAIT_MILLIS : 0;
     const limits = { deadline: this.cluster.deadline() + waitMillis, signal, waitMillis };
     // After any failure, the learner has to prove again that it is current.
     let trusted = proven;
@@ -85,8 +97,10 @@ export class Cursor {
     const proof = point ? { origin, log: point.log, at: now } : proven;
     this.#proven = proof && page.values.length === 0 && now - proof.at > PROOF_MILLIS ? undefined : proof;
     if (point) this.#end = point.instance;
-    else if (waitMillis > 0) this.#end = Math.max(this.#end, this.#lastInstance);
-    this.#lastInstance = page.lastInstance;
+    // A busy log grows while a page is made, so even a fast reader reaches only the end that the page before has seen.
+    const recentEnd = now - this.#seen.at < PROOF_MILLIS ? this.#seen.instance : page.lastInstance;
+    this.#isCurrent = this.hasPassedReadPoint && next.instance > recentEnd;
+    this.#seen = { instance: page.lastInstance, at: now };
     return { values: this.#sinceStart(page.values), next };
   }
 
@@ -128,9 +142,13 @@ export class Cursor {
     return page;
   }
 
-  /** A read from a time in the future begins at the present end of the log, and passes the values until that time. */
+  /**
+   * Leaves out the values before a starting time that had not come yet, since a position does not remember the time.
+   * After that time it leaves out nothing, so that a clock that is set back makes no hole.
+   */
   #sinceStart(values: RawEntry[]): RawEntry[] {
     const { from } = this;
-    return from instanceof Date ? values.filter(({ time }) => time === undefined || new Date(time) >= from) : values;
+    if (!(from instanceof Date) || this.#hasReachedTime) return values;
+    return values.filter(({ time }) => time === undefined || (this.#hasReachedTime ||= new Date(time) >= from));
   }
 }

@@ -52,7 +52,7 @@ export class Follower<T> implements AsyncIterable<Entry<T>> {
     const { from, signal, onCurrent, onUnavailable } = this.options;
     this.cluster.closed.throwIfAborted();
     if (this.#isRunning) throw new InvalidRequestError('another loop iterates over this follower');
-    const cursor = new Cursor(this.cluster, this.streams, this.#next ?? from);
+    const cursor = new Cursor(this.cluster, this.streams, from, this.#next);
     this.#isRunning = true;
     try {
       for (let page; (page = await cursor.pageUntilStopped(signal, onUnavailable));) {

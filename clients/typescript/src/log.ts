@@ -1,5 +1,5 @@
 import { type Address, parseAddress } from './address.js';
-import { type AppendOptions, encodeAppend, isText, requireNames, type Values } from './append.js';
+import { type AppendOptions, encodeAppend, isText, LABELS, requireKnown, requireNames, type Values } from './append.js';
 import { Appender } from './appender.js';
 import { Cluster } from './cluster.js';
 import { type Codec, json } from './codec.js';
@@ -18,7 +18,7 @@ export interface ConnectOptions<T> {
   readonly signal?: AbortSignal | undefined;
 }
 
-const APPEND_OPTIONS = ['streams', 'headers', 'ifUnchanged', 'key', 'signal'];
+const APPEND_OPTIONS = [...LABELS, 'ifUnchanged', 'key', 'signal'];
 
 /** The log of a cluster, with values of the type `T`. One `Log` serves any number of concurrent calls. */
 export class Log<T> {
@@ -67,12 +67,7 @@ export class Log<T> {
   /** Like {@link append}, for 1 to 1,000 values that are written atomically. Returns the position of the first. */
   appendAll(values: Values<T>, options: AppendOptions = {}): Promise<Position> {
     try {
-      for (const name in options) {
-        // A misspelled condition or stream would be left out silently.
-        if (!APPEND_OPTIONS.includes(name)) {
-          throw new InvalidRequestError(`an append has no option '${name}'; it has ${APPEND_OPTIONS.join(', ')}`);
-        }
-      }
+      requireKnown(options, APPEND_OPTIONS);
       return this.#appender.append(encodeAppend(this.#codec, values, options), options.key, options.signal);
     } catch (error) {
       return Promise.reject(error instanceof Error ? error : new InvalidRequestError(String(error)));

@@ -22,8 +22,8 @@ export class Failure extends Error {
   }
 }
 
-/** The append is larger than the host allows. */
-export class TooLargeError extends InvalidRequestError {}
+/** An append exceeds a limit that another host, or the same host at another time, may judge differently. */
+export class LimitError extends InvalidRequestError {}
 
 /** The members that a problem document shares with a refusal on `/ws/submit`. */
 export interface Problem {
@@ -52,9 +52,10 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
     case 'too-large':
-      return new TooLargeError(problem.detail ?? 'the append is too large (paxos.limits.value-bytes-max)');
-    case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
+      return new LimitError(problem.detail ?? 'the append is too large (paxos.limits.value-bytes-max)');
     case 'not-upgraded': case 'too-many-consumers':
+      return new LimitError(message);
+    case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
       return new InvalidRequestError(message);
     case 'not-found': case 'method-not-allowed':
       return new Failure('absent', message);
@@ -81,6 +82,7 @@ export function errorOfAnswer({ status, body }: HttpAnswer): SynodError | Failur
   const problem = parseObject(body) as (Problem & { type?: unknown }) | undefined;
   const type = /^urn:synod:problem:(.+)/.exec(String(problem?.type))?.[1];
   if (problem !== undefined && type !== undefined) return errorOfProblem(type, problem);
+  if (body.includes('requires TLS')) return new Failure('unreachable', 'the host requires TLS; use synods://');
   const message = `the answer has the status ${status}, and is not one of Synod`;
   return status === 401 || status === 403 ? new AuthError(message) : new Failure('lost', message);
 }

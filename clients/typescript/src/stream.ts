@@ -53,7 +53,7 @@ export class Stream<T> {
     for (;;) {
       const { values, next } = await cursor.page(signal);
       for (const raw of values) entries.push(decodeEntry(this.codec, next.log, raw));
-      if (cursor.isCurrent) return this.#history(entries, next);
+      if (cursor.hasPassedReadPoint) return this.#history(entries, next);
     }
   }
 
@@ -76,8 +76,8 @@ export class Stream<T> {
     let history = await this.read(options);
     const deadline = this.cluster.deadline();
     for (let conflicts = 1; ; conflicts++) {
-      const values = await decide(history);
-      if (values === undefined || requireValues(values).length === 0) return undefined;
+      const values = requireValues(await decide(history) ?? []);
+      if (values.length === 0) return undefined;
       try {
         const placed = values.map((each) => inStreams(each, streams));
         const append = encodeAppend(this.codec, placed, { headers, ifUnchanged: history });

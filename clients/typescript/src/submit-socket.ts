@@ -1,5 +1,6 @@
+import { InvalidRequestError } from './errors.js';
 import { HEDGE_MILLIS } from './failover.js';
-import { errorOfProblem, Failure, parseObject, type Problem, TooLargeError } from './problems.js';
+import { errorOfProblem, Failure, LimitError, parseObject, type Problem } from './problems.js';
 import { onAbort } from './signals.js';
 import type { Socket, Transport } from './transport.js';
 
@@ -36,7 +37,10 @@ export class SubmitSocket {
     this.#socket = transport.open(url, {
       message: (text) => this.#onMessage(text),
       closed: (code, reason) => this.#onClosed(code, reason),
-    }, this.#ended.signal);
+    }, this.#ended.signal).catch((error: unknown) => {
+      // The handshake is the same for all appends, so the fault lies with this host, or with a proxy in front of it.
+      throw error instanceof InvalidRequestError ? new Failure('unreachable', error.message) : error;
+    });
     this.#socket.catch(() => this.#ended.abort());
   }
 
@@ -93,7 +97,7 @@ export class SubmitSocket {
       // The service does not say which frame was too long, but the longest one certainly is.
       const [longest] = [...this.#sent.values()].sort((a, b) => b.chars - a.chars);
       if (longest !== undefined && longest.chars > FRAME_CHARS_SAFE) {
-        longest.reject(new TooLargeError(`the append is too large (paxos.limits.value-bytes-max): ${reason}`));
+        longest.reject(new LimitError(`the append is too large (paxos.limits.value-bytes-max): ${reason}`));
       }
     }
     this.close(`the WebSocket was closed with ${code} ${reason}`.trim());

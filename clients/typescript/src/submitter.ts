@@ -5,7 +5,7 @@ import {
 } from './errors.js';
 import { HEDGE_MILLIS, type Limits } from './failover.js';
 import { Position } from './position.js';
-import { bodyOf, Failure, TooLargeError } from './problems.js';
+import { bodyOf, Failure, LimitError } from './problems.js';
 import { type Place, SubmitSocket } from './submit-socket.js';
 
 /** Gets single appends into the log exactly once, by repeating each under one idempotency key until it is answered. */
@@ -28,6 +28,8 @@ export class Submitter {
     const number = ++this.#number;
     /** How many copies were sent and not refused. While there is one, the append may be written. */
     let copies = 0;
+    /** A refusal that every copy gets. */
+    let verdict: unknown;
     const attempt = async (origin: string, signal: AbortSignal) => {
       const copy = { isSent: false };
       const onSend = () => {
@@ -42,6 +44,7 @@ export class Submitter {
         return { instance, index };
       } catch (error) {
         if (copy.isSent && !(error instanceof Failure && error.kind === 'lost')) copies--;
+        if (copy.isSent && holdsForAllCopies(error)) verdict = error;
         throw error;
       }
     };
@@ -56,7 +59,9 @@ export class Submitter {
         log = present;
       }
     } catch (error) {
-      throw verdictOf(error, copies > 0, limits.signal);
+      if (error === verdict) throw error;
+      if (copies > 0) throw unknownOutcome(error);
+      throw error instanceof UnavailableError || error === limits.signal?.reason ? notSubmitted(error) : error;
     }
   }
 
@@ -81,14 +86,10 @@ export class Submitter {
   }
 }
 
-/** Returns what the caller is told. A refusal by one host says nothing about a copy that another host still has. */
-function verdictOf(cause: unknown, mayBeWritten: boolean, signal: AbortSignal | undefined): unknown {
-  const isAborted = signal?.aborted === true && cause === signal.reason;
-  // These refusals follow from the append and the log alone, so every copy gets the same.
-  const holdsForAll = !isAborted && (cause instanceof ConflictError || cause instanceof OtherLogError
-    || (cause instanceof InvalidRequestError && !(cause instanceof TooLargeError)));
-  if (mayBeWritten && !holdsForAll) return unknownOutcome(cause);
-  return isAborted || cause instanceof UnavailableError ? notSubmitted(cause) : cause;
+/** Returns whether a refusal follows from the append and the log alone, and not from the host that refused. */
+function holdsForAllCopies(error: unknown): boolean {
+  return error instanceof ConflictError || error instanceof OtherLogError
+    || (error instanceof InvalidRequestError && !(error instanceof LimitError));
 }
 
 export function unknownOutcome(cause: unknown): UnknownOutcomeError {

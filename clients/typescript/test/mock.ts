@@ -1,0 +1,229 @@
+import { EventEmitter, once } from 'node:events';
+import http from 'node:http';
+import type { AddressInfo, Socket } from 'node:net';
+import type { TestContext } from 'node:test';
+import { WebSocketServer } from 'ws';
+import { connect, type ConnectOptions, type Log } from '../src/node.js';
+
+interface Value { value: string; time?: string; streams?: string[]; headers?: Record<string, string> }
+interface Place { instance: number; index: number }
+export interface Append {
+  values: Value[];
+  if?: { stream: string; unchangedSince: string }[];
+  moves?: { consumer: string; from: string | null; to: string }[];
+  log?: string;
+}
+type Refusal = { problem: string } & Record<string, unknown>;
+
+function placeOf(text: string): Place {
+  const [instance = 0, index = 0] = text.split(':').map(Number);
+  return { instance, index };
+}
+
+const isAtOrAfter = (a: Place, b: Place) => (a.instance - b.instance || a.index - b.index) >= 0;
+
+/** A log in memory, with the rules of the service for keys, conditions, moves and restores. */
+export class MockLog extends EventEmitter {
+  id = 'aaaaaaaaaaaaaaaa';
+  last = 1;
+  entries: (Value & Place)[] = [];
+  readonly consumers = new Map<string, string>();
+  moves = 0;
+  readonly #keys = new Map<string, { place: Place; body: string }>();
+  readonly #kept = new Map<string, number>();
+
+  get values(): unknown[] {
+    return this.entries.map(({ value }): unknown => JSON.parse(value));
+  }
+
+  isOther(log: string | null | undefined, { instance, index }: Place): boolean {
+    return !!log && log !== this.id && instance + (index > 0 ? 1 : 0) > (this.#kept.get(log) ?? -1) + 1;
+  }
+
+  /** Begins a new log that keeps the instances up to the given one. */
+  restore(instance: number): void {
+    this.#kept.set(this.id, instance);
+    this.id = 'bbbbbbbbbbbbbbbb';
+    this.last = instance;
+    this.entries = this.entries.filter((entry) => entry.instance <= instance);
+    this.#keys.forEach(({ place }, key) => place.instance > instance && this.#keys.delete(key));
+  }
+
+  append(append: Append, key: string): Place | Refusal {
+    const { values, if: conditions = [], moves = [] } = append;
+    if (values.length > 1000 || values.some(({ streams }) => streams?.some((name) => name.endsWith('*')))) {
+      return { problem: 'bad-request', detail: 'beyond a limit' };
+    }
+    if (conditions.some((each) => this.isOther(append.log, placeOf(each.unchangedSince)))) {
+      return { problem: 'other-log' };
+    }
+    const body = JSON.stringify([values, moves]);
+    const known = this.#keys.get(key);
+    if (known) return known.body === body ? known.place : { problem: 'key-of-another-value' };
+    const conflicts = [
+      ...conditions.flatMap((condition) => this.entries
+        .filter((at) => at.streams?.includes(condition.stream) && isAtOrAfter(at, placeOf(condition.unchangedSince)))
+        .slice(0, 1).map((at) => ({ ...condition, actual: `${at.instance}:${at.index}` }))),
+      ...moves.map(({ consumer, from }) => ({ consumer, from, actual: this.consumers.get(consumer) ?? null }))
+        .filter(({ from, actual }) => from !== actual),
+    ];
+    if (conflicts.length > 0) return { problem: 'conflict', logId: this.id, conflicts };
+    const place = { instance: ++this.last, index: 0 };
+    this.entries.push(...values.map((value, index) => ({ ...value, ...place, index })));
+    moves.forEach(({ consumer, to }) => this.consumers.set(consumer, to));
+    this.moves += moves.length;
+    this.#keys.set(key, { place, body });
+    this.emit('grown');
+    return place;
+  }
+
+  /** Appends as another client would. */
+  add(value: unknown, ...streams: string[]): void {
+    this.append({ values: [{ value: JSON.stringify(value), streams }] }, `other:${this.id}:${this.last}`);
+  }
+}
+
+/** One service on a free port. Its fields are the faults that a test switches on. */
+export class MockHost {
+  roles: ('learner' | 'client')[] = ['learner', 'client'];
+  token: string | undefined;
+  /** A hung host takes requests and answers none. One that is cut off serves pages of the log as it was. */
+  hangs = false;
+  cutOffAt: number | undefined;
+  paused: string | undefined;
+  first = 1;
+  pageValues = 1000;
+  /** Takes the place of the log's answer to an append; undefined sends no answer. */
+  onAppend: (write: () => Place | Refusal, append: Append) => object | undefined = (write) => write();
+  /** The appends that have arrived, at either door. */
+  readonly appends: Append[] = [];
+  port = 0;
+  readonly #sockets = new Set<Socket>();
+  readonly #server = http.createServer((request, response) => void this.#serve(request, response));
+
+  constructor(private readonly log: MockLog) {
+    const webSockets = new WebSocketServer({ noServer: true, maxPayload: 1 << 20 });
+    this.#server.on('connection', (socket) => this.#sockets.add(socket));
+    this.#server.on('upgrade', (request, socket, head) => {
+      socket.on('error', () => undefined);
+      if (this.hangs) return;
+      const refusal = this.#refusalOf(request);
+      if (refusal) {
+        const body = JSON.stringify({ type: `urn:synod:problem:${refusal}` });
+        socket.end(`HTTP/1.1 400 \r\nContent-Length: ${body.length}\r\n\r\n${body}`);
+        return;
+      }
+      const keys = new URL(request.url ?? '', 'http://localhost').searchParams.get('keys') ?? '';
+      webSockets.handleUpgrade(request, socket, head, (webSocket) => {
+        webSocket.on('error', () => undefined).on('message', (data: Buffer) => {
+          const { number, append } = JSON.parse(data.toString()) as { number: number; append: Append };
+          const outcome = this.#append(append, `${keys}:${number}`);
+          if (outcome) webSocket.send(JSON.stringify({ outcomes: [{ number, count: 1, ...outcome }] }));
+        });
+      });
+    });
+  }
+
+  async start(): Promise<void> {
+    await once(this.#server.listen(this.port, '127.0.0.1'), 'listening');
+    this.port = (this.#server.address() as AddressInfo).port;
+  }
+
+  kill(): void {
+    this.#server.close();
+    this.#sockets.forEach((socket) => socket.destroy());
+  }
+
+  #append(append: Append, key: string): object | undefined {
+    this.appends.push(append);
+    return this.hangs ? undefined : this.onAppend(() => this.log.append(append, key), append);
+  }
+
+  #refusalOf({ url = '', headers }: http.IncomingMessage): string | undefined {
+    if (this.token !== undefined && headers.authorization !== `Bearer ${this.token}`) return 'wrong-token';
+    return this.roles.includes(/submit|appends/.test(url) ? 'client' : 'learner') ? undefined : 'not-found';
+  }
+
+  async #serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
+    const problem = this.#refusalOf(request);
+    const answer = this.hangs ? undefined : problem ? { problem } : await this.#answer(request);
+    if (answer === undefined || this.hangs) return;
+    const type = 'problem' in answer ? `urn:synod:problem:${String(answer.problem)}` : undefined;
+    response.writeHead(type ? 400 : 200).end(JSON.stringify({ ...answer, type }));
+  }
+
+  async #answer(request: http.IncomingMessage): Promise<object | undefined> {
+    const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost');
+    switch (pathname) {
+      case '/api/position':
+        return this.cutOffAt === undefined ? { log: this.log.id, instance: this.log.last } : undefined;
+      case '/api/consumers': {
+        const consumers = [...this.log.consumers].map(([name, position]) => ({ name, position }));
+        return { logId: this.log.id, consumers };
+      }
+      case '/api/appends': {
+        const body = Buffer.concat(await request.toArray() as Buffer[]).toString();
+        return this.#append(JSON.parse(body) as Append, String(request.headers['idempotency-key']));
+      }
+      default: {
+        const page = this.#page(searchParams);
+        if (page.values === undefined || page.values.length > 0 || !searchParams.has('wait')) return page;
+        const signal = AbortSignal.timeout(Number(searchParams.get('wait')));
+        await once(this.cutOffAt === undefined ? this.log : new EventEmitter(), 'grown', { signal }).catch(() => []);
+        return this.#page(searchParams);
+      }
+    }
+  }
+
+  #page(query: URLSearchParams) {
+    const last = this.cutOffAt ?? this.log.last;
+    const named = query.get('from') ?? '';
+    const isAtEnd = named === 'latest' || named.endsWith('Z');
+    const from = placeOf(named === 'earliest' ? `${this.first}` : isAtEnd ? `${last + 1}` : named);
+    if (this.log.isOther(query.get('log'), from)) return { problem: 'other-log' };
+    if (from.instance < this.first) return { problem: 'gone' };
+    const names = query.getAll('stream');
+    const found = this.log.entries.filter((entry) => isAtOrAfter(entry, from) && entry.instance <= last
+      && (names.length === 0 || names.some((name) => entry.streams?.includes(name))));
+    const more = found[this.pageValues];
+    return {
+      logId: this.log.id,
+      values: found.slice(0, this.pageValues),
+      next: more ? `${more.instance}:${more.index}` : `${last + 1}:0`,
+      firstInstance: this.first,
+      lastInstance: last,
+      complete: named !== 'earliest' || this.first === 1,
+      paused: this.paused,
+    };
+  }
+}
+
+/** Starts two hosts of one log, which end with the test. */
+export async function mockCluster(t: TestContext) {
+  const mock = new MockLog().setMaxListeners(0);
+  const [a, b] = [new MockHost(mock), new MockHost(mock)];
+  await Promise.all([a.start(), b.start()]);
+  const hosts = `127.0.0.1:${a.port},127.0.0.1:${b.port}`;
+  const logs: Pick<Log<unknown>, 'close'>[] = [];
+  t.after(async () => {
+    await Promise.all(logs.map((log) => log.close()));
+    a.kill();
+    b.kill();
+  });
+  const open = async <T = unknown>(options: ConnectOptions<T> = {}, prefix = '') => {
+    const log = await connect(`synod://${prefix}${hosts}`, { timeout: 10_000, ...options });
+    logs.push(log);
+    return log;
+  };
+  return { mock, a, b, open };
+}
+
+/** Waits until a condition holds, for at most ten seconds. */
+export async function until(condition: () => boolean): Promise<void> {
+  for (const end = performance.now() + 10_000; !condition();) {
+    if (performance.now() > end) throw new Error(`never true: ${condition.toString()}`);
+    await new Promise((resolve) => setTimeout(resolve, 5));
+  }
+}
+
+export const range = (count: number) => Array.from({ length: count }, (_, at) => at);
