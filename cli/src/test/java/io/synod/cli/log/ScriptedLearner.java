@@ -91,7 +91,8 @@ final class ScriptedLearner implements AutoCloseable {
             byte[] hash =
                     MessageDigest.getInstance("SHA-1").digest((key + HANDSHAKE_GUID).getBytes(StandardCharsets.UTF_8));
             out.write(("HTTP/1.1 101 \r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
-                    + Base64.getEncoder().encodeToString(hash) + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+                    + Base64.getEncoder().encodeToString(hash) + "\r\nSec-WebSocket-Protocol: synod.binary.v2\r\n\r\n")
+                    .getBytes(StandardCharsets.UTF_8));
             awaitPong(socket);
             for (byte[] frame : frames) {
                 send(out, BINARY, frame);
