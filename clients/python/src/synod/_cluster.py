@@ -40,10 +40,6 @@ class ClosedError(SynodError):
         super().__init__(message)
 
 
-class UnfitHostsError(UnavailableError):
-    """Every host is of the wrong kind or has the wrong certificate, so waiting does not help."""
-
-
 class Cluster:
     """Calls hosts. Its coroutines all run on one event loop."""
 
@@ -177,8 +173,9 @@ class _Race(Generic[R]):
                     deadline = min(deadline, monotonic() + _SECOND_OPINION_SECONDS)
                 self._join_at = 0
         reasons = "; ".join(f"{host}: {self._reasons.get(host, 'no answer')}" for host in self.hosts)
-        kind = UnavailableError if self._tasks or unasked else UnfitHostsError
-        raise objection or kind(f"no host serves {role} ({reasons})")
+        unavailable = UnavailableError(f"no host serves {role} ({reasons})")
+        unavailable.is_lasting = not self._tasks and not unasked
+        raise objection or unavailable
 
     def _join(self, host: str) -> None:
         task = asyncio.create_task(self._persist(host))
@@ -242,7 +239,9 @@ def _refusal(status: int, body: bytes) -> SynodError | HostError:
         # A proxy has answered, or a server that expects TLS.
         if status in (401, 403):
             return AuthError(f"the call is refused with status {status}")
-        return HostError(f"status {status} without a problem document", is_lasting=status == 400)
+        if status == 400:
+            return HostError("status 400 without a problem document; it may expect synods://", is_lasting=True)
+        return HostError(f"status {status} without a problem document")
 
 
 def _unreachable(error: Exception) -> HostError:

@@ -50,6 +50,9 @@ class UnknownOutcomeError(SynodError):
 class UnavailableError(SynodError):
     """No host has served a read in time."""
 
+    is_lasting = False
+    """Whether waiting is useless, because every host is of the wrong kind or has a wrong certificate."""
+
 
 class AuthError(SynodError):
     """The token is missing or wrong, or its role does not allow the call."""

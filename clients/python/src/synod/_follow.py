@@ -5,7 +5,7 @@ from collections.abc import Callable
 from time import monotonic
 from typing import Any, Generic, TypeVar
 
-from ._cluster import ClosedError, UnfitHostsError, logger
+from ._cluster import ClosedError, logger
 from ._errors import UnavailableError
 from ._history import Entry, Page, decode
 from ._position import Position
@@ -82,7 +82,7 @@ class Following(Generic[T]):
         except UnavailableError as error:
             self._has_caught_up = False
             self._end = self._page = None
-            if isinstance(error, UnfitHostsError):
+            if error.is_lasting:
                 raise
             logger.warning("A follower cannot read, and keeps trying: %s", error)
             return
