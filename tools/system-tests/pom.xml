@@ -331,6 +331,45 @@
           </exclusions>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <!-- GeneratedClientsIT runs the generator and its client in processes, off the tests' class path. -->
+              <execution>
+                <id>openapi-generator</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.openapitools</groupId>
+                      <artifactId>openapi-generator-cli</artifactId>
+                      <version>7.27.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.openapitools</groupId>
+                      <artifactId>jackson-databind-nullable</artifactId>
+                      <version>0.2.13</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>jakarta.annotation</groupId>
+                      <artifactId>jakarta.annotation-api</artifactId>
+                      <version>1.3.5</version>
+                    </artifactItem>
+                  </artifactItems>
+                  <stripVersion>true</stripVersion>
+                  <outputDirectory>${project.build.directory}/openapi-generator</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- A test that is named by -Dit.test runs, whichever tier it belongs to. -->
     <profile>

@@ -13,11 +13,14 @@ import com.github.victools.jsonschema.generator.SchemaGenerationContext;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
+import io.synod.node.problem.ProblemType;
 import io.synod.node.schema.JsonDoc;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Derives the schemas of {@code openapi.json} from records and their {@link JsonDoc}. One thread uses it. */
@@ -25,6 +28,11 @@ final class ApiSchemas {
 
     /** Reads the JSON of the table, which has single quotes. */
     static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
+
+    /** Without {@code additionalProperties}, openapi-typescript makes an object that must be empty. */
+    private static final String ANY_OBJECT = "{'type':'object','additionalProperties':true}";
+    /** The web server itself refuses a request with these statuses, and the status names the type of the problem. */
+    private static final List<Integer> OF_THE_WEB_SERVER = List.of(417, 501, 505);
 
     private final SchemaBuilder builder;
 
@@ -48,8 +56,7 @@ final class ApiSchemas {
 
     /** Returns the schema of a type, which is filled in by {@link #definitions}. */
     ObjectNode of(Class<?> type) {
-        return type == Object.class ? JSON.createObjectNode().put("type", "object")
-                : builder.createSchemaReference(type);
+        return type == Object.class ? object(ANY_OBJECT) : builder.createSchemaReference(type);
     }
 
     /** Returns the named schemas that the others refer to. */
@@ -67,16 +74,18 @@ final class ApiSchemas {
         Class<?> type = resolved.getErasedType();
         JsonDoc doc = type.getAnnotation(JsonDoc.class);
         ObjectNode schema = JSON.createObjectNode();
+        if (type == ProblemType.class) {
+            return new CustomDefinition(problemTypes());
+        }
         if (type.isEnum()) {
             schema.put("type", "string").putPOJO("enum", type.getEnumConstants());
             return new CustomDefinition(JSON.valueToTree(schema), true);
         }
         if (type == Map.class) {
             ResolvedType values = resolved.getTypeParameters().getLast();
-            if (values.getErasedType() != Object.class) {
-                schema.set("additionalProperties", context.createDefinition(values));
-            }
-            return new CustomDefinition(schema.put("type", "object"), true);
+            ObjectNode map = object(ANY_OBJECT);
+            return new CustomDefinition(values.getErasedType() == Object.class ? map
+                    : map.set("additionalProperties", context.createDefinition(values)), true);
         }
         if (doc == null || doc.oneOf().length == 0) {
             return null;
@@ -88,13 +97,30 @@ final class ApiSchemas {
         return new CustomDefinition(schema);
     }
 
+    /** Generators take the names of the constants from {@code x-enum-varnames}. */
+    private static ObjectNode problemTypes() {
+        ObjectNode schema = JSON.createObjectNode().put("type", "string").put("description",
+                "What kind of problem it is. Later versions may add types");
+        ArrayNode uris = schema.putArray("enum");
+        ArrayNode names = schema.putArray("x-enum-varnames");
+        for (ProblemType type : ProblemType.values()) {
+            uris.add(type.uri().toString());
+            names.add(type.name());
+        }
+        for (int status : OF_THE_WEB_SERVER) {
+            uris.add(ProblemType.PREFIX + "http-" + status);
+            names.add("HTTP_" + status);
+        }
+        return schema;
+    }
+
     private static @Nullable CustomPropertyDefinition opaque(FieldScope field) {
         JsonDoc doc = field.getAnnotation(JsonDoc.class);
         if (doc == null || !doc.opaque()) {
             return null;
         }
         return new CustomPropertyDefinition(
-                object(field.isContainerType() ? "{'type':'array','items':{'type':'object'}}" : "{'type':'object'}"));
+                object(field.isContainerType() ? "{'type':'array','items':" + ANY_OBJECT + "}" : ANY_OBJECT));
     }
 
     /** The library asks once for a list and once for the list's items, which take the keyword {@code items}. */

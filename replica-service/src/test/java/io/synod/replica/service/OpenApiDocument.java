@@ -37,7 +37,8 @@ final class OpenApiDocument {
             its own JSON media type unless Accept is application/json. Answers may get more members in later \
             versions. Where tokens are in force, each call takes one of the role that stands with it; without tokens \
             the header is ignored. An embedded member serves the calls of a replica, except those that have \
-            x-not-embedded."},
+            x-not-embedded. x-types lists the types that a problem may have, x-lines describes the answer to \
+            Accept: application/x-ndjson, and x-frames the frames of a WebSocket."},
              "tags": [
               {"name": "learner", "description": "At a learner or replica, usually port 8800 or 8500"},
               {"name": "client", "description": "At a client-service or replica, usually port 8900"},
@@ -52,6 +53,8 @@ final class OpenApiDocument {
     /** Any call may answer these statuses with these types, beside the types that its entry names. */
     private static final Map<Integer, ProblemType> OF_ANY_CALL = Map.of(400, ProblemType.BAD_REQUEST, 403,
             ProblemType.FOREIGN_HOST, 500, ProblemType.HTTP_500, 503, ProblemType.UNAVAILABLE);
+
+    private static final String LINES = "application/x-ndjson";
 
     private final ApiSchemas schemas = new ApiSchemas();
 
@@ -89,8 +92,9 @@ final class OpenApiDocument {
                 .forEach(parameter -> operation.withArrayProperty("parameters").add(parameter(parameter)));
         Call.Content body = call.requestBody();
         if (body != null) {
-            operation.putObject("requestBody").put("required", true).putObject("content").set(body.mediaType(),
-                    requestBody(call, body));
+            operation.putObject("requestBody").put("required", true).set("content",
+                    body.mediaType().equals("*/*") ? anyBytes(body)
+                            : JSON.createObjectNode().set(body.mediaType(), requestBody(call, body)));
         }
         operation.putObject("responses").setAll(responses(call));
         putIfPresent(operation, "x-curl", call.commands());
@@ -134,7 +138,20 @@ final class OpenApiDocument {
         ObjectNode schema = JSON.createObjectNode();
         parameter.schema().forEach((keyword, value) -> schema.putPOJO(keyword,
                 value instanceof Map<?, ?> map ? new TreeMap<Object, Object>(map) : value));
+        if ("integer".equals(parameter.schema().get("type")) && !schema.has("format")) {
+            schema.put("format", "int32");
+        }
         return schema;
+    }
+
+    /**
+     * Describes a body of any media type. Generators take the first type. That is text, because the Java client of
+     * openapi-generator sends the name of a file instead of its bytes.
+     */
+    private ObjectNode anyBytes(Call.Content body) {
+        ObjectNode types = JSON.createObjectNode();
+        types.set("text/plain", content(new Call.Content("text/plain", null, body.example())));
+        return types.set(Call.BYTES, content(Call.Content.bytes(Call.BYTES)));
     }
 
     private ObjectNode requestBody(Call call, Call.Content body) {
@@ -159,6 +176,11 @@ final class OpenApiDocument {
             node.putObject("schema").put("type", "array").set("items", schemas.of(type.componentType()));
         } else if (type != null) {
             node.set("schema", schemas.of(type));
+        } else if (content.mediaType().equals(Call.BYTES)) {
+            // OpenAPI 3.1 needs no schema for bytes, but generators leave out a body that has none.
+            node.putObject("schema").put("type", "string").put("format", "binary");
+        } else if (content.mediaType().startsWith("text/")) {
+            node.putObject("schema").put("type", "string");
         }
         return content.example() == null ? node : node.set("example", JSON.readTree(content.example()));
     }
@@ -167,8 +189,10 @@ final class OpenApiDocument {
         Map<String, ObjectNode> responses = new TreeMap<>();
         for (Call.Answer answer : call.answers()) {
             ObjectNode response = JSON.createObjectNode().put("description", answer.meaning());
-            answer.contents().forEach(
-                    content -> response.withObjectProperty("content").set(content.mediaType(), content(content)));
+            // A generated client accepts every type under "content", and whoever accepts lines gets lines.
+            answer.contents().forEach(content -> response
+                    .withObjectProperty(content.mediaType().equals(LINES) ? "x-lines" : "content")
+                    .set(content.mediaType(), content(content)));
             responses.put(String.valueOf(answer.status()), response);
         }
         Stream.concat(call.problems().stream(), ofGuard(call).stream())
@@ -223,10 +247,10 @@ final class OpenApiDocument {
     private ObjectNode response(Call.Problem problem) {
         ObjectNode response = JSON.createObjectNode().put("description", problem.meaning());
         ObjectNode content = response.putObject("content").putObject("application/problem+json");
-        content.putObject("schema").putArray("allOf").add(schemas.of(Shapes.Problem.class)).addObject()
-                .putObject("properties").putObject("type").putPOJO("enum",
-                        Stream.concat(problem.types().stream(), Stream.ofNullable(OF_ANY_CALL.get(problem.status())))
-                                .distinct().map(type -> type.uri().toString()).toList());
+        // A narrower schema for each status would give a generated client dozens of classes for one thing.
+        content.set("schema", schemas.of(Shapes.Problem.class)).putPOJO("x-types",
+                Stream.concat(problem.types().stream(), Stream.ofNullable(OF_ANY_CALL.get(problem.status())))
+                        .distinct().map(type -> type.uri().toString()).toList());
         ObjectNode example = JSON.valueToTree(
                 new ProblemException(problem.status(), problem.types().getFirst(), problem.detail()).members());
         content.set("example", example.setAll(ApiSchemas.object(problem.members())));

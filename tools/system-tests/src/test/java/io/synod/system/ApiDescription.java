@@ -58,9 +58,15 @@ final class ApiDescription {
             return;
         }
         String type = contentType.split(";", -1)[0];
-        assertThat(answer.path("content").propertyNames()).as("the media types of %s", what).contains(type);
-        JsonNode schema = answer.path("content").path(type).path("schema");
-        if (type.equals("application/x-ndjson")) {
+        boolean isLines = type.equals("application/x-ndjson");
+        JsonNode types = answer.path(isLines ? "x-lines" : "content");
+        assertThat(types.propertyNames()).as("the media types of %s", what).contains(type);
+        JsonNode schema = types.path(type).path("schema");
+        if (type.equals("application/problem+json")) {
+            assertThat(types.path(type).path("x-types")).as("the types of the problems of %s", what)
+                    .contains(JSON.readTree(body).path("type"));
+        }
+        if (isLines) {
             body.lines().filter(line -> !line.isEmpty()).forEach(line -> requireValid(what, schema, line));
         } else if (type.endsWith("json")) {
             requireValid(what, schema, body);
@@ -83,8 +89,7 @@ final class ApiDescription {
             if (schema.has("$ref")) {
                 schema.put("$ref", schema.path("$ref").asString().replace("#/components/schemas/", "#/$defs/"));
             }
-            // A schema without a type only narrows another, as the types of a problem do.
-            if (schema.has("properties") && schema.has("type")) {
+            if (schema.has("properties")) {
                 schema.put("additionalProperties", false);
             }
         }

@@ -21,6 +21,8 @@ enum Requirement {
     CHROMIUM("the commands chromium and chromedriver (Debian has them in chromium and chromium-driver)"),
     /** The command {@code python3}, with its standard library. */
     PYTHON("the command python3"),
+    /** The commands {@code node} and {@code npm}, which installs pinned tools. */
+    NPM("the commands node and npm"),
     /** The command {@code openssl}. */
     OPENSSL("the command openssl"),
     /** A JDK of the oldest version that applications may have. */

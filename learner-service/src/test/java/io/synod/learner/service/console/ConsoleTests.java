@@ -109,11 +109,4 @@ class ConsoleTests {
         handled.removeIf(call -> !call.contains(" /api/"));
         assertThat(described).isEqualTo(handled);
     }
-
-    /** OpenAPI 3.1 has no format for bytes: a body that is neither text nor JSON has no schema. */
-    @Test
-    void bodiesOfBytesHaveNoSchema() throws Exception {
-        assertThat(get("/openapi.json").body()).contains("\"openapi\": \"3.1", "\"application/octet-stream\": {}")
-                .doesNotContain("\"binary\"");
-    }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.synod.acceptor.RejoinRemedy;
 import io.synod.learner.TrimOutcome;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import io.synod.node.reading.DeliveredValue;
 import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.message.AcceptorBeacon;
@@ -64,18 +65,21 @@ public final class Shapes {
                     keywords = POSITION) @Nullable String from,
             @JsonDoc(value = "Where it reads on; null deletes it", keywords = POSITION) @Nullable String to) {}
 
-    /** Says why an append is not in the log. */
-    @JsonDoc(name = "Conflict", value = "A condition that failed",
-            oneOf = {StreamConflict.class, ConsumerConflict.class})
-    public interface Conflict {}
-
-    /** A stream has changed. */
-    public record StreamConflict(String stream, String unchangedSince,
-            @JsonDoc("The stream's first value at or after that position") String actual) {}
-
-    /** A consumer is elsewhere. */
-    public record ConsumerConflict(String consumer, @Nullable String from,
-            @JsonDoc("Where the consumer is; null if it does not exist") @Nullable String actual) {}
+    /**
+     * Says why an append is not in the log. The two kinds share one shape, because generated clients ignore unknown
+     * members, and so could not tell two shapes apart.
+     */
+    @JsonDoc(name = "Conflict", value = "A condition that failed: either of a stream, or of a consumer",
+            keywords = "'dependentRequired':{'stream':['unchangedSince'],'unchangedSince':['stream'],"
+                    + "'consumer':['from'],'from':['consumer']},'minProperties':3,'maxProperties':3")
+    public record Conflict(
+            @JsonDoc("The stream that has changed") @JsonInclude(Include.NON_NULL) @Nullable String stream,
+            @JsonInclude(Include.NON_NULL) @Nullable String unchangedSince,
+            @JsonDoc("The consumer that is elsewhere") @JsonInclude(Include.NON_NULL) @Nullable String consumer,
+            @JsonDoc(value = "Where the consumer had to be; null if it was not to exist",
+                    optional = true) @Nullable String from,
+            @JsonDoc("The stream's first value at or after unchangedSince; or where the consumer is, null if it does"
+                    + " not exist") @Nullable String actual) {}
 
     /** A line of {@link ReadApi#VALUES}. */
     @JsonDoc(name = "StreamLine", value = "A line that is not empty", oneOf = {DeliveredValue.class, LastLine.class})
@@ -134,7 +138,8 @@ public final class Shapes {
     @JsonDoc(name = "Problem",
             value = "The members after instance stand only in the types that their descriptions name")
     @JsonInclude(Include.NON_NULL)
-    public record Problem(String type, String title, int status, @Nullable String detail, @Nullable String instance,
+    public record Problem(ProblemType type, String title, int status, @Nullable String detail,
+            @Nullable String instance,
             @JsonDoc("not-submitted: why, such as NO_LEADER") @Nullable String reason,
             @JsonDoc(value = "unknown: the session of the value", optional = true) @Nullable String session,
             @JsonDoc(value = "unknown: its number there", optional = true) @Nullable Long number,
