@@ -96,6 +96,17 @@ def test_only_what_was_sent_to_a_silent_host_is_unknown(hosts: list[MockHost]) -
             sent.result()
 
 
+def test_a_refused_batch_is_not_overtaken(log: synod.Log[int], hosts: list[MockHost], stored: MockLog) -> None:
+    log.append(-1)
+    hosts[0].hang()
+    hosts[0].faults = ["overloaded"]
+    for i in range(5_000):
+        log.submit(i)
+    hosts[0].heal()
+    log.flush()
+    assert stored.values() == list(range(-1, 5_000))
+
+
 def test_a_silent_host_is_left_even_if_the_timeout_is_shorter_than_the_patience(
     url: str, hosts: list[MockHost]
 ) -> None:
@@ -130,7 +141,7 @@ def test_values_fit_a_limit_that_their_batch_exceeds(log: synod.Log[Any], stored
     with pytest.raises(synod.InvalidRequestError, match="value-bytes-max"):
         receipts[-1].result()
     log.flush()
-    assert sorted(stored.values()) == list(range(100))
+    assert stored.values() == list(range(100))
 
 
 @pytest.mark.parametrize(("value", "room"), [(1, 16_384), ("x" * 1_000_000, 17)], ids=["many", "large"])

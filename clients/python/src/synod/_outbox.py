@@ -10,7 +10,7 @@ from ._append import VALUES_MAX, Encoded, append_json
 from ._errors import HostError, NotSubmittedError, SynodError, UnavailableError, UnknownOutcomeError, error_of
 from ._position import Position
 
-_BATCH_CHARS_MAX = 64 << 10
+_BATCH_CHARS_MAX = 256 << 10
 _IN_FLIGHT_MAX = 128
 # These problems rule out every attempt of an append, and not only the attempt that they answer.
 _VERDICTS = {"conflict", "other-log", "key-of-another-value"}
@@ -50,6 +50,8 @@ class Outbox:
 
     Neighbours without conditions share a batch. The cluster remembers a bounded number of keys, so with a key for
     each value a fast writer would make it forget, within seconds, the keys on which everybody's retries rely.
+    Only one such batch is under way, while the next one fills. A service may refuse a frame and take the following
+    one, so a second batch could overtake the first.
 
     Any thread may add to `waiting`. All else is for one thread.
     """
@@ -79,7 +81,7 @@ class Outbox:
         if len(self.in_flight) >= self._window:
             return None
         if len(self._batches) == len(self.in_flight):
-            if not self.waiting:
+            if not self.waiting or (not self.waiting[0].append.rest and self._has_plain_batch()):
                 return None
             self._number += 1
             self._batches[self._number] = _Batch(self._gather())
@@ -91,6 +93,9 @@ class Outbox:
         self.in_flight.add(number)
         values = ",".join([ticket.append.values for ticket in batch.tickets])
         return f'{{"number":{number},"append":{append_json(values, batch.tickets[0].append.rest)}}}'
+
+    def _has_plain_batch(self) -> bool:
+        return any(not batch.tickets[0].append.rest for batch in self._batches.values())
 
     def _gather(self) -> list[Ticket]:
         tickets = [self.waiting.popleft()]
@@ -147,7 +152,6 @@ class Outbox:
             # The cluster's limit on a value is below the size of a batch.
             self._chars_max = min(self._chars_max, sum(len(ticket.append.values) for ticket in batch.tickets) // 2)
             self.waiting.extendleft(reversed(batch.tickets))
-            self._window = 1
         else:
             self._fail(batch.tickets, final_error(error, batch.open_attempts > 0))
         return None
