@@ -5,18 +5,33 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.TimeGate;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the values that are read from the log, and skips the commands of replicated objects. Not thread-safe. */
 final class Entries implements LogFeed.Consumer {
 
     private final ArrayDeque<StreamEntry<byte[]>> all = new ArrayDeque<>();
+    private final @Nullable TimeGate gate;
     private LogId log = LogId.UNKNOWN;
     private String logText = log.toString();
     private Instant time = Instant.EPOCH;
     private Labels labels = Labels.NONE;
+
+    Entries() {
+        this(null);
+    }
+
+    /**
+     * @param gate that of a reader that begins at a time. Such a reader connects again by position, and the learner
+     *     then knows nothing of the time
+     */
+    Entries(@Nullable TimeGate gate) {
+        this.gate = gate;
+    }
 
     ArrayDeque<StreamEntry<byte[]>> all() {
         return all;
@@ -52,6 +67,9 @@ final class Entries implements LogFeed.Consumer {
     }
 
     private void add(long instance, int index, byte[] bytes) {
+        if (gate != null && !gate.admits(time.toEpochMilli())) {
+            return;
+        }
         all.addLast(new StreamEntry<>(new Position(logText, instance, index), time, labels.streams(), labels.headers(),
                 bytes));
     }

@@ -3,6 +3,7 @@ package io.synod;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.TimeGate;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -23,13 +24,15 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     private final LogFeed feed;
     private final Codec<T> codec;
-    private final Entries entries = new Entries();
-    private final ArrayDeque<StreamEntry<byte[]>> read = entries.all();
+    private final Entries entries;
+    private final ArrayDeque<StreamEntry<byte[]>> read;
     private volatile boolean closed;
 
     LogReader(LogFeed feed, Codec<T> codec) {
         this.feed = feed;
         this.codec = codec;
+        this.entries = new Entries(TimeGate.at(feed.from()));
+        this.read = entries.all();
     }
 
     /**

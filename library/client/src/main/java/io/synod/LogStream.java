@@ -100,7 +100,7 @@ public final class LogStream<T> {
     /**
      * Returns a reader that begins at the first retained value whose time is {@code since} or later. The reader also
      * gets each value that has no time, unless a value after it has a time before {@code since}. At the end of the log,
-     * the reader waits for more values.
+     * the reader waits for more values. The time may lie in the future.
      */
     public LogReader<T> follow(Instant since) {
         return log.reader(LogId.UNKNOWN, since.toString(), names);

@@ -12,6 +12,7 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.TimeGate;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -20,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -32,7 +32,6 @@ final class LogPrinter implements LogFeed.Consumer {
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
-    private static final Pattern POSITION = Pattern.compile("\\d+(:\\d+)?");
     private static final int BUSY = 429;
     private static final String PAUSED = "delivers nothing for now: ";
     /** A learner that restarts may break a connection or two. After so many in a row, something else is wrong. */
@@ -57,6 +56,8 @@ final class LogPrinter implements LogFeed.Consumer {
     private final Options options;
     private final PositionWriter lines;
     private final PrintWriter err;
+    /** A new connection begins at a position, so its learner does not know the time at which printing begins. */
+    private final @Nullable TimeGate gate;
     private long left;
     private SessionId session = new SessionId(0, 0);
     private long number;
@@ -89,6 +90,7 @@ final class LogPrinter implements LogFeed.Consumer {
         this.left = options.limit;
         this.lines = lines;
         this.err = err;
+        this.gate = TimeGate.at(source.feed().from());
     }
 
     /**
@@ -137,7 +139,7 @@ final class LogPrinter implements LogFeed.Consumer {
      */
     private void tellIfIncomplete() {
         String from = source.feed().from();
-        if (from.equals("latest") || POSITION.matcher(from).matches()) {
+        if (!from.equals("earliest") && TimeGate.at(from) == null) {
             return;
         }
         try {
@@ -208,7 +210,8 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     private void print(long instance, int index, Bytes value) {
-        if (left == 0 && (number != printedNumber || !session.equals(printedSession))) {
+        boolean isEarly = gate != null && !gate.admits(millis);
+        if (isEarly || (left == 0 && (number != printedNumber || !session.equals(printedSession)))) {
             number++;
             return;
         }

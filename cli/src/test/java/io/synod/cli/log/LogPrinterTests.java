@@ -60,6 +60,12 @@ class LogPrinterTests {
         return Arrays.copyOf(frame.array(), frame.position());
     }
 
+    /** Returns a frame of {@code synod.binary.v2} with one value of one byte. */
+    private static byte[] timedFrame(long instance, long millis, char value) {
+        return ByteBuffer.allocate(58).put((byte) 2).putLong(LOG).putLong(instance).putInt(0).putLong(1).putInt(0)
+                .putLong(instance).putLong(millis).putInt(1).putInt(1).put((byte) value).array();
+    }
+
     private static String pageWith(String field, String text) {
         return EMPTY_PAGE.replace("\"next\"", "\"" + field + "\":\"" + text + "\",\"next\"");
     }
@@ -117,6 +123,14 @@ class LogPrinterTests {
     }
 
     @Test
+    void itPrintsNothingBeforeAFutureTimeThoughItConnectsAgainByPosition() throws Exception {
+        learner.answers(200, EMPTY_PAGE).sends(END).answers(200, EMPTY_PAGE)
+                .sends(timedFrame(6, 1_999, 'a'), timedFrame(7, 2_000, 'b'));
+
+        assertThat(tail("1970-01-01T00:00:02Z", true, 1, ValueFormat.RAW)).isEqualTo("b\n");
+    }
+
+    @Test
     void itPrintsOneLineAValueOrItsBytes() throws Exception {
         byte[] forged = frame(LOG, 4, 3, "a\n5:0\tforged");
         learner.sends(forged).sends(forged);
@@ -147,7 +161,7 @@ class LogPrinterTests {
     @Test
     void itPassesOnWhateverPositionItIsGiven() {
         String problem = "{\"status\":400,\"detail\":\"from is 'a b'; must be an instance\"}";
-        learner.answers(400, problem).answers(400, problem).answers(400, problem);
+        learner.answers(400, problem).answers(400, problem);
         assertFails("a b", false, ExitStatus.USAGE, "from is 'a b'");
         assertThat(learner.requests()).allMatch(request -> request.endsWith("&from=a+b"));
     }

@@ -191,6 +191,23 @@ class StreamsTests {
         assertThat(read.get().values()).containsExactly("one");
     }
 
+    @Test
+    void aReaderFromAFutureTimeGetsNothingEarlierAlsoFromTheNextMember(TestCluster cluster, Synod synod)
+            throws InterruptedException {
+        Log<String> log = synod.log(Codec.TEXT);
+        try (LogReader<String> reader = log.stream().follow(Instant.now().plusSeconds(3_600))) {
+            passes(reader, log.append("early").join());
+            cluster.kill(0);
+            passes(reader, cluster.connect().log(Codec.TEXT).append("still early").join());
+        }
+    }
+
+    private static void passes(LogReader<String> reader, Position value) throws InterruptedException {
+        for (Position at = null; at == null || at.instance() <= value.instance(); at = reader.position()) {
+            assertThat(reader.poll(Duration.ofMillis(50))).isNull();
+        }
+    }
+
     private static void countTo(int end, Log<String> log) {
         for (History<String> seen = log.stream("count").read(); seen.values().size() < end; seen =
                 log.stream("count").read()) {

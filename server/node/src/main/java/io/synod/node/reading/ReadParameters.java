@@ -9,8 +9,7 @@ import io.synod.learner.log.SelectionSince;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.StreamFilter;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import io.synod.protocol.stream.TimeGate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -77,28 +76,23 @@ public final class ReadParameters {
             case "latest" -> new Start(LogPosition.atStartOf(log.last() + 1), false, streams, selection);
             case String named -> {
                 LogPosition position = LogPosition.parse(named);
-                yield position == null ? startAt(millisOf(named), log, streams, selection)
+                yield position == null ? startAt(named, log, streams, selection)
                         : new Start(position, false, streams, selection);
             }
         };
     }
 
     /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
-    private Start startAt(long millis, DeliveredLog log, @Nullable StreamFilter streams, Selection selection) {
-        long last = log.last();
-        LogTimes.Crossing crossing = log.times().find(millis);
-        long instance = isNewestFirst() ? crossing.end() : crossing.first();
-        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), streams,
-                crossing.end() > last ? new SelectionSince(selection, millis) : selection);
-    }
-
-    private static long millisOf(String time) {
-        try {
-            // The plus of an offset becomes a blank in a query that is typed by hand.
-            return OffsetDateTime.parse(time.replace(' ', '+')).toInstant().toEpochMilli();
-        } catch (DateTimeException | ArithmeticException e) {
+    private Start startAt(String time, DeliveredLog log, @Nullable StreamFilter streams, Selection selection) {
+        TimeGate gate = TimeGate.at(time);
+        if (gate == null) {
             throw wrong("from", time, FROM_ALLOWED);
         }
+        long last = log.last();
+        LogTimes.Crossing crossing = log.times().find(gate.sinceMillis());
+        long instance = isNewestFirst() ? crossing.end() : crossing.first();
+        return new Start(LogPosition.atStartOf(instance), instance <= log.first(), streams,
+                crossing.end() > last ? new SelectionSince(selection, gate) : selection);
     }
 
     /** Names have no control characters, so one parameter may also have several, each in a line. */

@@ -1,0 +1,47 @@
+package io.synod.protocol.stream;
+
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps from a reader what comes before the time at which it was to begin. From the first instance at that time on it
+ * lets everything pass, so that a clock that is set back makes no hole in what is read. One thread uses it.
+ */
+public final class TimeGate {
+
+    private final long sinceMillis;
+    private boolean isOpen;
+
+    private TimeGate(long sinceMillis) {
+        this.sinceMillis = sinceMillis;
+    }
+
+    /** Returns the gate of a read that begins where {@code from} says; null if that is no time. */
+    public static @Nullable TimeGate at(String from) {
+        try {
+            // The plus of an offset becomes a blank in a query that is typed by hand.
+            return new TimeGate(OffsetDateTime.parse(from.replace(' ', '+')).toInstant().toEpochMilli());
+        } catch (DateTimeException | ArithmeticException e) {
+            return null;
+        }
+    }
+
+    /** Returns the time in milliseconds since 1970. */
+    public long sinceMillis() {
+        return sinceMillis;
+    }
+
+    /**
+     * Returns whether the next values pass. Values without a time do, because they may lie on either side of the time.
+     *
+     * @param millis their time in milliseconds since 1970; 0 if they have none
+     */
+    public boolean admits(long millis) {
+        if (millis == 0) {
+            return true;
+        }
+        isOpen |= millis >= sinceMillis;
+        return isOpen;
+    }
+}
