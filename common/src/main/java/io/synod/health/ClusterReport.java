@@ -64,7 +64,24 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     long voting() {
-        return with(RoleType.ACCEPTOR).stream().filter(ServiceReport::votes).count();
+        return with(RoleType.ACCEPTOR).stream().filter(this::votes).count();
+    }
+
+    /** An acceptor that is late over HTTP still votes if a proposer hears it do so. */
+    boolean votes(ServiceReport acceptor) {
+        return acceptor.votes() || acceptor.late()
+                && with(RoleType.PROPOSER).stream().anyMatch(proposer -> proposer.hearsVoting(acceptor.id()));
+    }
+
+    /** Returns whether an acceptor is late, and no proposer can tell whether it votes. */
+    boolean mayVote(ServiceReport acceptor) {
+        return acceptor.late() && !votes(acceptor)
+                && with(RoleType.PROPOSER).stream().noneMatch(proposer -> proposer.misses(acceptor.id()));
+    }
+
+    /** Returns whether another proposer takes a late proposer for the leader. */
+    boolean isLateLeader(ServiceReport proposer) {
+        return proposer.late() && with(RoleType.PROPOSER).stream().anyMatch(other -> other.follows(proposer.id()));
     }
 
     /**

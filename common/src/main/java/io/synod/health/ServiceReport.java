@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  *     name, as in "is down"
  * @param ready whether its readiness probe is up
  * @param view its answer; {@link ServiceView#NONE} if it gave none
+ * @param late whether it gave none because the time ran out, so that it may only be slow
  */
 public record ServiceReport(String name, NodeType type, int id, Presence presence, @Nullable String absence,
-        boolean ready, ServiceView view) {
+        boolean ready, ServiceView view, boolean late) {
 
     /** Whether a service's process runs, as far as the program that collects the reports can see. */
     public enum Presence {
@@ -43,11 +44,19 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     private static final int CONSUMER_PERCENT_MAX = 50;
 
+    /** An acceptor on a busy host misses a few beacons, but not those of this whole time. */
+    private static final long SILENT_MILLIS_MAX = 2_000;
     private static final String HALTED =
             "has halted (after an interrupted recover or restore, run that command again)";
     private static final String ACCEPTOR = "/roles/acceptor/";
     private static final String PROPOSER = "/roles/proposer/";
     private static final List<String> LEARNER_RUNS = List.of("STARTING", "CURRENT", "BEHIND");
+
+    /** Creates the report of a service that is not late. */
+    public ServiceReport(String name, NodeType type, int id, Presence presence, @Nullable String absence, boolean ready,
+            ServiceView view) {
+        this(name, type, id, presence, absence, ready, view, false);
+    }
 
     /** Returns whether the service is a member with this role. The learner inside a client does not count. */
     public boolean hosts(RoleType role) {
@@ -137,12 +146,39 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
      * {@code Accept} message for lack of room.
      */
     boolean knowsAsFull(int acceptorId) {
-        for (int i = 0; !view.text(PROPOSER + "acceptors/" + i + "/id").isEmpty(); i++) {
+        return ofAcceptor(acceptorId, "full").equals("true");
+    }
+
+    /** Returns whether this proposer hears by datagrams that an acceptor votes. */
+    boolean hearsVoting(int acceptorId) {
+        return ofAcceptor(acceptorId, "status").equals("VOTING");
+    }
+
+    /** Returns whether this proposer has heard that an acceptor does not vote, or has long heard nothing from it. */
+    boolean misses(int acceptorId) {
+        String silentMillis = ofAcceptor(acceptorId, "silentMillis");
+        return ofAcceptor(acceptorId, "status").isEmpty()
+                ? silentMillis.matches("-?\\d{1,18}") && !isRecent(Long.parseLong(silentMillis))
+                : !hearsVoting(acceptorId);
+    }
+
+    private static boolean isRecent(long silentMillis) {
+        return silentMillis >= 0 && silentMillis < SILENT_MILLIS_MAX;
+    }
+
+    /** Returns whether this proposer takes another for the leader. */
+    boolean follows(int proposerId) {
+        return hasPresentViews() && view.number(PROPOSER + "leaderId", -1) == proposerId;
+    }
+
+    /** Returns a field of what this proposer knows of an acceptor; empty if it knows nothing. */
+    private String ofAcceptor(int acceptorId, String field) {
+        for (int i = 0; hasPresentViews() && !view.text(PROPOSER + "acceptors/" + i + "/id").isEmpty(); i++) {
             if (view.number(PROPOSER + "acceptors/" + i + "/id", -1) == acceptorId) {
-                return view.flag(PROPOSER + "acceptors/" + i + "/full");
+                return view.text(PROPOSER + "acceptors/" + i + "/" + field);
             }
         }
-        return false;
+        return "";
     }
 
     /** Returns how many submissions the proposer has refused since it started. */

@@ -45,6 +45,11 @@ public final class Survey<V> {
      */
     public record Answer<V>(@Nullable V view, @Nullable String problem, int status, boolean ready, long nanos) {
 
+        /** Returns whether the service has given no answer in time, so that it may only be slow. */
+        public boolean isLate() {
+            return LATE.equals(problem);
+        }
+
         /** Returns whether the service refused the call because the token is missing or not sufficient. */
         public boolean wantsToken() {
             return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;

@@ -51,15 +51,20 @@ public record Verdict(Level level, String title, String text) {
                     ? new Verdict(Level.BAD, "No answer.", "None of the cluster's services answers at its HTTP port.")
                     : new Verdict(Level.BAD, "Stopped.", "Nothing of the cluster runs. ./synod up starts it.");
         }
-        int needed = leader == null ? now.neededToGoOn() : now.quorums().phase2();
+        List<ServiceReport> lateLeaders = those(now, RoleType.PROPOSER, now::isLateLeader);
+        int needed = leader == null && lateLeaders.isEmpty() ? now.neededToGoOn() : now.quorums().phase2();
         if (now.voting() < needed) {
+            List<ServiceReport> unsure = those(now, RoleType.ACCEPTOR, now::mayVote);
+            if (now.voting() + unsure.size() >= needed) {
+                return unknown("enough acceptors vote", unsure);
+            }
             return new Verdict(Level.BAD, "No quorum.", votes(now) + " and " + needed
                     + " are needed, so nothing is decided. Not voting: "
-                    + list(those(now, RoleType.ACCEPTOR, acceptor -> !acceptor.votes()), ServiceReport::whyNoVotes)
+                    + list(those(now, RoleType.ACCEPTOR, acceptor -> !now.votes(acceptor)), ServiceReport::whyNoVotes)
                     + "." + advice(now));
         }
         if (leader == null) {
-            return new Verdict(Level.BAD, "No leader.", "No proposer leads, so nothing is decided. " + election(now));
+            return withoutLeader(now, lateLeaders);
         }
         for (ServiceReport learner : now.with(RoleType.LEARNER)) {
             if (learner.hasStopped()) {
@@ -67,6 +72,22 @@ public record Verdict(Level level, String title, String text) {
             }
         }
         return ofWorking(now, before, leader);
+    }
+
+    private static Verdict withoutLeader(ClusterReport now, List<ServiceReport> lateLeaders) {
+        if (!lateLeaders.isEmpty()) {
+            return new Verdict(Level.WARN, "Working, not complete.",
+                    list(lateLeaders, late -> "leads, but " + absence(late)) + "; " + votes(now) + "." + advice(now));
+        }
+        List<ServiceReport> late = those(now, RoleType.PROPOSER, ServiceReport::late);
+        return !late.isEmpty() && those(now, RoleType.PROPOSER, proposer -> proposer.absence() == null).isEmpty()
+                ? unknown("a proposer leads", late)
+                : new Verdict(Level.BAD, "No leader.", "No proposer leads, so nothing is decided. " + election(now));
+    }
+
+    private static Verdict unknown(String what, List<ServiceReport> late) {
+        return new Verdict(Level.BAD, "No answer.", "It is not known whether " + what + ": "
+                + list(late, Verdict::absence) + ". A busy host may be the only reason, so ask again.");
     }
 
     private static Verdict ofWorking(ClusterReport now, @Nullable ClusterReport before, ServiceReport leader) {

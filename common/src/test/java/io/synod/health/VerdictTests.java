@@ -30,6 +30,7 @@ class VerdictTests {
     private final Map<String, Map<String, String>> views = new TreeMap<>();
     /** The services that do not answer, and what the observer sees of their processes. */
     private final Map<String, Presence> absent = new HashMap<>();
+    private final Set<String> late = new HashSet<>();
     private final Set<String> unready = new HashSet<>();
     private Quorums quorums = Quorums.majority(3);
 
@@ -132,6 +133,29 @@ class VerdictTests {
         expect(BAD, noQuorum, false, false);
         set("proposer-0", "state", "FOLLOWER");
         expect(BAD, noQuorum, false, false);
+    }
+
+    @Test
+    void acceptorsThatAreLateOverHttpCountAsTheProposersHearThem() {
+        late("acceptor-0", "acceptor-2");
+        set("proposer-0", "acceptors/0/status", "VOTING");
+        expect(WARN, "Working, not complete. acceptor-0 is not there; acceptor-2 is not there.", true, false);
+        set("proposer-0", "acceptors/0/status", "");
+        set("proposer-0", "acceptors/0/silentMillis", 400);
+        set("proposer-0", "acceptors/2/silentMillis", -1);
+        assertThat(verdict()).startsWith("No answer. It is not known whether enough acceptors vote: acceptor-0 is not");
+        set("proposer-0", "acceptors/0/silentMillis", 2_000);
+        assertThat(verdict()).startsWith("No quorum. 1 of 3");
+    }
+
+    @Test
+    void aLeaderThatIsLateOverHttpIsNotTakenForMissing() {
+        late("proposer-0");
+        assertThat(verdict()).startsWith(NO_LEADER);
+        set("proposer-1", "leaderId", 0);
+        expect(WARN, "Working, not complete. proposer-0 leads, but is not there; 3 of 3 acceptors vote.", false, false);
+        late("proposer-1");
+        assertThat(verdict()).startsWith("No answer. It is not known whether a proposer leads");
     }
 
     @Test
@@ -264,6 +288,11 @@ class VerdictTests {
         List.of(services).forEach(service -> absent.put(service, Presence.DOWN));
     }
 
+    private void late(String... services) {
+        silent(services);
+        late.addAll(List.of(services));
+    }
+
     private void silent(String... services) {
         List.of(services).forEach(service -> absent.put(service, Presence.UNSEEN));
     }
@@ -290,7 +319,8 @@ class VerdictTests {
                     ? new ServiceReport(name, node.type(), node.id(), Presence.RUNNING, null, !unready.contains(name),
                             pointer -> view.getOrDefault(pointer, ""))
                     : new ServiceReport(name, node.type(), node.id(), presence,
-                            presence == Presence.DOWN ? "is down" : "is not there", false, ServiceView.NONE));
+                            presence == Presence.DOWN ? "is down" : "is not there", false, ServiceView.NONE,
+                            late.contains(name)));
         });
         return new ClusterReport(services, quorums);
     }

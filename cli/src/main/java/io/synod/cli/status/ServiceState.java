@@ -74,7 +74,8 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
         JsonNode view = given == null ? MissingNode.getInstance() : given;
         ServiceView fields = pointer -> view.at(pointer).asString("");
         return new ServiceState(name, process,
-                new ServiceReport(called, name.type(), name.id(), presence, absence, answer.ready(), fields),
+                new ServiceReport(called, name.type(), name.id(), presence, absence, answer.ready(), fields,
+                        answer.isLate()),
                 view, answer.nanos());
     }
 

@@ -163,7 +163,8 @@ public final class ClusterView {
         String problem = !answer.wantsToken() ? answer.problem()
                 : answer.problem() + " to this learner: " + TOKEN_FILE + " must hold a token that is a reader's there";
         return new ServiceReport(target.name(), target.type(), target.id(), ServiceReport.Presence.UNSEEN, problem,
-                answer.ready(), view == null ? ServiceView.NONE : pointer -> view.at(pointer).asString(""));
+                answer.ready(), view == null ? ServiceView.NONE : pointer -> view.at(pointer).asString(""),
+                answer.isLate());
     }
 
     private static Member member(Target target, ServiceReport service, @Nullable JsonNode view, ClusterReport now) {
