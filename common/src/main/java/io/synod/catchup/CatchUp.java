@@ -7,9 +7,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -40,6 +42,8 @@ public final class CatchUp {
     private final Queue<String> uncalled = new ArrayDeque<>();
     /** The peers that say that they lack the next instance. A silent peer is not among them, since it may have it. */
     private final List<String> lacking = new ArrayList<>();
+    /** The peers that are slow to answer. They are asked only in a round in which the others bring nothing. */
+    private final Set<String> late = new LinkedHashSet<>();
     private final List<TakeSnapshot> offers = new ArrayList<>();
     private final Map<String, String> warnedRefusals = new LinkedHashMap<>();
     private Phase phase = Phase.IDLE;
@@ -68,6 +72,11 @@ public final class CatchUp {
     /** Returns whether another step is due. */
     public boolean isBusy() {
         return phase != Phase.IDLE;
+    }
+
+    /** Records that a peer has not answered in time. That is remembered until the learner has caught up. */
+    public void onLate(String peer) {
+        late.add(peer);
     }
 
     /** Records that a peer has answered that it does not have the log that was asked for. */
@@ -130,6 +139,7 @@ public final class CatchUp {
     }
 
     private Phase finish(CatchUpProgress learner, long nowNanos) {
+        late.clear();
         if (learner.next() > firstNeeded) {
             isWaitWarnedOf = false;
             effects.add(new CatchUpEffect.Inform("Took instances " + firstNeeded + " to " + (learner.next() - 1)
@@ -142,11 +152,14 @@ public final class CatchUp {
         firstOfRound = learner.next();
         lacking.clear();
         offers.clear();
-        uncalled.addAll(peers);
+        uncalled.addAll(peers.stream().sorted(Comparator.comparing(late::contains)).toList());
         return Phase.TAKING_LOG;
     }
 
     private Phase takeLog(CatchUpProgress learner) {
+        if (learner.next() > firstOfRound) {
+            uncalled.removeAll(late);
+        }
         if (isFar(learner) && !uncalled.isEmpty()) {
             effects.add(new CatchUpEffect.TakeLog(uncalled.remove(), learner.next()));
             return Phase.TAKING_LOG;

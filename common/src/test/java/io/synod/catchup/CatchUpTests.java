@@ -61,6 +61,16 @@ class CatchUpTests {
     }
 
     @Test
+    void aLatePeerIsAskedOnlyWhenTheOthersBringNothing() {
+        catchUp.onLate("a");
+        assertThat(step()).containsExactly(new TakeLog("b", 1));
+        learner = new CatchUpProgress(50, 100, true, true, true);
+        assertThat(step()).containsExactly(new TakeLog("b", 50));
+        catchUp.onLogLacking("b");
+        assertThat(step()).containsExactly(new TakeLog("a", 50));
+    }
+
+    @Test
     void aLearnerThatTakesNothingFromPeersCallsNobody() {
         learner = new CatchUpProgress(1, 100, true, true, false);
 

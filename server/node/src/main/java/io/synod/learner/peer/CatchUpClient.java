@@ -13,7 +13,9 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.Threads;
+import io.synod.submission.HedgedCalls;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ public final class CatchUpClient {
     private static final Logger log = Logger.of(CatchUpClient.class);
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long FAILURE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Only this client's thread uses the machine. */
     private final CatchUp catchUp;
@@ -40,6 +43,9 @@ public final class CatchUpClient {
     private volatile boolean running;
     private volatile boolean busy;
     private boolean failureTold;
+    private final HedgedCalls probes = new HedgedCalls();
+    /** Is true once it is known which peers answer, until the learner has caught up. */
+    private boolean hasProbed;
 
     /**
      * @param addresses supplies the HTTP addresses of other learners; it is asked repeatedly, since members change
@@ -99,6 +105,7 @@ public final class CatchUpClient {
                     step();
                 } else {
                     busy = false;
+                    hasProbed = false;
                     LockSupport.park(this);
                 }
             }
@@ -111,6 +118,10 @@ public final class CatchUpClient {
         try {
             CatchUpProgress progress = loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
             List<String> peers = addresses.get().stream().map(URI::toString).toList();
+            if (!hasProbed && progress.accepted() && peers.size() > 1) {
+                hasProbed = true;
+                findLate(peers);
+            }
             for (CatchUpEffect effect : catchUp.step(progress, peers, System.nanoTime())) {
                 switch (effect) {
                     case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from);
@@ -131,6 +142,12 @@ public final class CatchUpClient {
         }
     }
 
+    /** Asks all peers a cheap question at once, because a request for the log would wait long for a peer that hangs. */
+    private void findLate(List<String> peers) throws InterruptedException {
+        probes.<String, List<Long>>all(peers, peer -> sourceAt.apply(peer).snapshots(), GRACE_NANOS).stream()
+                .filter(HedgedCalls.Late.class::isInstance).forEach(outcome -> catchUp.onLate(outcome.node()));
+    }
+
     private void rest(long nanos) throws InterruptedException {
         LockSupport.parkNanos(this, nanos);
         if (Thread.interrupted()) {
@@ -147,6 +164,9 @@ public final class CatchUpClient {
             catchUp.onLogLacking(peer);
             log.debug("{} does not have the log: {}", peer, e.toString());
         } catch (IOException e) {
+            if (e instanceof SocketTimeoutException) {
+                catchUp.onLate(peer);
+            }
             log.debug("{} gives no log: {}", peer, e.toString());
         }
     }
