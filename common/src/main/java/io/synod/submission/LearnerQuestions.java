@@ -69,7 +69,7 @@ final class LearnerQuestions {
     private List<StreamCalls> inOrderOfChecking() {
         List<StreamCalls> all = new ArrayList<>(learners.get());
         Collections.rotate(all, random.nextInt(Math.max(1, all.size())));
-        all.sort(Comparator.comparing(learner -> !learner.isInThisProcess()));
+        all.sort(Comparator.comparing(learner -> !(learner instanceof StreamCalls.InThisProcess)));
         return hedging.inOrder(all);
     }
 

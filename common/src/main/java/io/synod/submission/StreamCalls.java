@@ -11,6 +11,9 @@ import java.io.IOException;
  */
 public interface StreamCalls {
 
+    /** Marks a learner that runs in the caller's process. Such a learner is asked first. */
+    interface InThisProcess extends StreamCalls {}
+
     /** Thrown when a call fails and asking another learner would not help. */
     final class ImpossibleException extends Exception {
 
@@ -41,11 +44,6 @@ public interface StreamCalls {
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} stands for the present log
      */
     AppendFindings check(LogId log, AtomicAppend append) throws IOException, InterruptedException, ImpossibleException;
-
-    /** Returns whether the learner runs in the caller's process. Such a learner is asked first. */
-    default boolean isInThisProcess() {
-        return false;
-    }
 
     /** Asks a learner on the calling thread, and waits for the answer. */
     static LearnerAnswer ask(SubmissionEffect.Ask question) {

@@ -54,7 +54,7 @@ class SubmissionMachineTests {
     private static final AppendOutcome CHANGED =
             new AppendOutcome.Conflicting(LOG, List.of(new Conflict(false, "s", READ, LATER)));
 
-    private static final class FakeLearner implements StreamCalls {
+    private static class FakeLearner implements StreamCalls {
         private int level = Levels.LINKS;
         private boolean isSilent;
         private Kind kind = Kind.UNCHANGED;
@@ -62,7 +62,6 @@ class SubmissionMachineTests {
         private int consumerCount;
         private int levelsAsked;
         private String name = "learner 0";
-        private boolean isOwn;
         private long next = Long.MAX_VALUE;
 
         @Override
@@ -91,17 +90,14 @@ class SubmissionMachineTests {
         }
 
         @Override
-        public boolean isInThisProcess() {
-            return isOwn;
-        }
-
-        @Override
         public String toString() {
             return name;
         }
     }
 
-    private final FakeLearner learner = new FakeLearner();
+    private static final class OwnLearner extends FakeLearner implements StreamCalls.InThisProcess {}
+
+    private final FakeLearner learner = new OwnLearner();
     private final List<FakeLearner> learners = new ArrayList<>(List.of(learner));
     private final Client client = new Client(
             ClientSettings.of(new ClusterLayout(1, 1, 1, false), Quorums.majority(1)), new SplittableRandom(1));
@@ -422,9 +418,8 @@ class SubmissionMachineTests {
         isImpossible(submit(null, CONFLICT), Obstacle.GONE, "retained only from 9:1");
     }
 
-    /** Makes the first learner this process's own, and returns a second one. */
+    /** Adds a learner in another process. */
     private FakeLearner addDistantLearner() {
-        learner.isOwn = true;
         FakeLearner distant = new FakeLearner();
         distant.name = "learner 1";
         learners.addFirst(distant);

@@ -12,7 +12,7 @@ import io.synod.submission.StreamCalls;
 import java.io.IOException;
 
 /** Asks a learner in this process about streams. */
-public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls {
+public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.InThisProcess {
 
     @Override
     public int streamLevel() throws IOException, InterruptedException {
@@ -37,11 +37,6 @@ public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls {
             }
             throw new IOException(e.getMessage(), e);
         }
-    }
-
-    @Override
-    public boolean isInThisProcess() {
-        return true;
     }
 
     @Override
