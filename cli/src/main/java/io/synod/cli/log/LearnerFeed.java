@@ -37,6 +37,9 @@ final class LearnerFeed implements AutoCloseable {
     private Rest learner;
     private LogFeed feed;
     private @Nullable Rest successor;
+    /** The learners with which the present one is compared, and their addresses. */
+    private @Nullable Learners rivals;
+    private List<PeerAddress> rivalAddresses = List.of();
 
     /**
      * @param from where to begin, as {@code --from} says it
@@ -84,6 +87,20 @@ final class LearnerFeed implements AutoCloseable {
 
     LogFeed feed() {
         return feed;
+    }
+
+    /** Returns whether the learner hangs or brings nothing while others go on. It must be asked again and again. */
+    boolean isOutrun() {
+        ClusterFile file = cluster;
+        if (file == null) {
+            return false;
+        }
+        List<PeerAddress> addresses = file.learnerAddresses();
+        if (rivals == null || !addresses.equals(rivalAddresses)) {
+            rivalAddresses = addresses;
+            rivals = Learners.at(calls, addresses);
+        }
+        return feed.isOutrunAmong(rivals);
     }
 
     /** Returns whether another learner serves, which {@link #moveOn} then turns to. */

@@ -167,6 +167,9 @@ final class LogPrinter implements LogFeed.Consumer {
                     breaks = 0;
                     told = told.startsWith(PAUSED) ? told : "";
                     lines.flush();
+                } else if (source.isOutrun() && source.hasSuccessor()) {
+                    throw new CommandFailure(ExitStatus.UNREACHABLE,
+                            source.learner().name() + " brings nothing, while other learners go on");
                 }
                 Place next = left == 0 ? printed : source.feed().next();
                 if (next != null) {

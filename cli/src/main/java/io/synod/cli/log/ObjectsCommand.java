@@ -17,6 +17,7 @@ import io.synod.internal.read.Learners;
 import io.synod.internal.replicate.ObjectAdmin;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.submission.HedgedCalls;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ import tools.jackson.databind.JsonNode;
         })
 public final class ObjectsCommand implements Callable<Integer> {
 
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final Duration SNAPSHOT_MAX = Duration.ofSeconds(30);
     private static final Pattern POSITION = Pattern.compile("([1-9]\\d{0,17}):(\\d{1,9})");
@@ -97,7 +100,7 @@ public final class ObjectsCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         String object = name;
         if (action == Action.LIST) {
-            print(list(cluster.roster(file), calls), out);
+            print(list(cluster.roster(file), calls, GRACE_NANOS), out);
             return ExitStatus.OK.code();
         }
         Learners learners = Learners.of(file, calls);
@@ -106,7 +109,8 @@ public final class ObjectsCommand implements Callable<Integer> {
                         learners::streamCalls, callbacks, false)) {
             out.println(object == null
                     ? "from instance "
-                            + ObjectAdmin.confirm(names(list(cluster.roster(file), calls)), appender, learners)
+                            + ObjectAdmin.confirm(names(list(cluster.roster(file), calls, Long.MAX_VALUE)), appender,
+                                    learners)
                             + " on, an object without a snapshot"
                             + " counts as new, unless the log has changed it since protocol level 4"
                     : act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
@@ -166,24 +170,27 @@ public final class ObjectsCommand implements Callable<Integer> {
                 + "; restart the applications that have one";
     }
 
-    /** A learner that was down lacks the newest snapshots, so all are asked. */
-    private static Collection<Listed> list(Roster roster, ServiceCalls calls) {
+    /**
+     * A learner that was down lacks the newest snapshots, so all are asked.
+     *
+     * @param graceNanos how long the others are waited for once one has answered
+     */
+    private static Collection<Listed> list(Roster roster, ServiceCalls calls, long graceNanos)
+            throws InterruptedException {
         Map<String, Listed> newest = new TreeMap<>();
         List<CommandFailure> failures = new ArrayList<>();
         Sighting best = roster.learner(null);
-        List<Sighting> learners =
-                roster.learners().stream().filter(learner -> learner.equals(best) || !learner.isSilent()).toList();
-        for (Sighting learner : learners) {
-            Rest rest = new Rest(learner, calls);
-            try {
-                Rest.Answer answer = rest.get("/api/checkpoints?all=true", ANSWER_MAX);
-                if (answer.isOk()) {
-                    answer.body().forEach(checkpoint -> add(checkpoint, newest));
-                } else {
-                    failures.add(new CommandFailure(TrimCommand.status(answer.status()), answer.problem()));
-                }
-            } catch (IOException e) {
-                failures.add(rest.unreachable(e));
+        List<Rest> learners = roster.learners().stream().filter(learner -> learner.equals(best) || !learner.isSilent())
+                .map(learner -> new Rest(learner, calls)).toList();
+        for (HedgedCalls.Outcome<Rest, Rest.Answer> outcome : new HedgedCalls().<Rest, Rest.Answer>all(learners,
+                learner -> learner.get("/api/checkpoints?all=true", ANSWER_MAX), graceNanos)) {
+            switch (outcome) {
+                case HedgedCalls.Answered(_, Rest.Answer answer) when answer.isOk() ->
+                        answer.body().forEach(checkpoint -> add(checkpoint, newest));
+                case HedgedCalls.Answered(_, Rest.Answer answer) ->
+                        failures.add(new CommandFailure(TrimCommand.status(answer.status()), answer.problem()));
+                case HedgedCalls.Failed(Rest learner, IOException why) -> failures.add(learner.unreachable(why));
+                case HedgedCalls.Late(Rest learner) -> failures.add(learner.unreachable(new IOException("it is late")));
             }
         }
         if (failures.size() == learners.size()) {

@@ -5,12 +5,14 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Rest;
 import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.cluster.ServiceCalls;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogPages;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.udp.PeerAddress;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -123,7 +125,9 @@ public final class TailCommand implements Callable<Integer> {
             LogPrinter printer =
                     new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out), err);
             if (reverse) {
-                printer.runBackwards(new LogPages(Learners.at(calls, List.of(first.address())), streams));
+                List<PeerAddress> asked = learner != null ? List.of(first.address())
+                        : roster.learners().stream().map(Sighting::http).toList();
+                printer.runBackwards(new LogPages(Learners.at(calls, asked), streams));
                 return;
             }
             printer.run(progress);

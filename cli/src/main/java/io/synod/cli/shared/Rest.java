@@ -67,6 +67,11 @@ public final class Rest {
         return called + " (" + calls.scheme() + "://" + address + ")";
     }
 
+    @Override
+    public String toString() {
+        return name();
+    }
+
     /**
      * Gets a path.
      *

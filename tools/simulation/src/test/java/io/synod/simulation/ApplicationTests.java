@@ -3,6 +3,7 @@ package io.synod.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.read.SnapshotWaiting;
 import io.synod.internal.replicate.SnapshotStore;
 import io.synod.lock.internal.LockTable;
 import io.synod.lock.internal.LocksInMemory;
@@ -44,7 +45,7 @@ class ApplicationTests {
 
     static final Roles ASKS_ONE_LEARNER = new Roles() {
         @Override
-        public SnapshotStore snapshots(List<SnapshotCalls> learners, String object, SnapshotStore.Waiting waiting) {
+        public SnapshotStore snapshots(List<SnapshotCalls> learners, String object, SnapshotWaiting waiting) {
             return Roles.super.snapshots(learners.subList(0, 1), object, waiting);
         }
     };

@@ -3,6 +3,8 @@ package io.synod.internal.read;
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,6 +61,9 @@ public final class Failover<L> {
 
     private final Set<L> passedOver = new LinkedHashSet<>();
 
+    /** The reader has left these learners since it last got further. */
+    private final Set<L> left = new LinkedHashSet<>();
+
     /** @param first the index of the learner to begin with */
     public Failover(int first) {
         learner = first;
@@ -67,6 +72,25 @@ public final class Failover<L> {
     /** Returns the learner to ask, of the present ones. */
     public L choose(List<L> all) {
         return all.get(Math.floorMod(learner, all.size()));
+    }
+
+    /**
+     * Returns the learner to ask, followed by those that may be asked as well if it is slow to answer. A learner that
+     * the reader has just left is not among those, or it would overtake a slow learner again and again.
+     */
+    List<L> candidates(List<L> all) {
+        if (left.containsAll(all)) {
+            left.clear();
+        }
+        List<L> inOrder = new ArrayList<>(all);
+        Collections.rotate(inOrder, -Math.floorMod(learner, all.size()));
+        inOrder.subList(1, inOrder.size()).removeAll(left);
+        return inOrder;
+    }
+
+    /** Makes one of the {@link #candidates} the present learner, because it has answered. */
+    void turnTo(L answering, List<L> all) {
+        learner = all.indexOf(answering);
     }
 
     /**
@@ -96,8 +120,7 @@ public final class Failover<L> {
             preferred = LogId.UNKNOWN;
             return false;
         }
-        learner++;
-        isWaiting = false;
+        leave(all.get());
         return true;
     }
 
@@ -124,8 +147,9 @@ public final class Failover<L> {
         isWaiting = false;
     }
 
-    /** Says that the reader waits for no learner any more. */
+    /** Says that the reader has got further, or waits for no learner any more. */
     void onCaughtUp() {
+        left.clear();
         lacking.clear();
         stalls = 0;
     }
@@ -154,10 +178,19 @@ public final class Failover<L> {
         if (nowNanos - waitingNanos < STALL_NANOS_MIN << Math.min(STALL_DOUBLINGS_MAX, stalls / all.size())) {
             return false;
         }
+        onStalled(all, from, nowNanos);
+        return all.size() > 1;
+    }
+
+    /**
+     * Goes on to the next learner, because the present one brings nothing although the log has more.
+     *
+     * @throws Failure.LogGone as {@link #onRead} does
+     */
+    void onStalled(List<L> all, String from, long nowNanos) {
         stalls++;
         lacking.remove(choose(all));
         onEnded(STALLED, all, from, nowNanos);
-        return all.size() > 1;
     }
 
     /** Returns the pause before the next connection, which doubles with each connection that has brought nothing. */
@@ -193,6 +226,11 @@ public final class Failover<L> {
                 }
             }
         }
+        leave(all);
+    }
+
+    private void leave(List<L> all) {
+        left.add(choose(all));
         learner++;
         isWaiting = false;
     }

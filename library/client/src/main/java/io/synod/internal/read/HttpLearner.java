@@ -37,6 +37,8 @@ public final class HttpLearner implements LearnerCalls {
     private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
     private static final Pattern INSTANCE = Pattern.compile("\"instance\"\\s*:\\s*(\\d{1,18})");
     private static final Pattern FIRST = Pattern.compile("\"firstInstance\"\\s*:\\s*(\\d{1,18})");
+    private static final Pattern LAST = Pattern.compile("\"lastInstance\"\\s*:\\s*(\\d{1,18})");
+    private static final Pattern LOG_ID = Pattern.compile("\"logId\"\\s*:\\s*\"([0-9a-f]{16})\"");
 
     private final ServiceCalls calls;
     private final PeerAddress address;
@@ -99,6 +101,18 @@ public final class HttpLearner implements LearnerCalls {
         return Long.parseLong(first);
     }
 
+    @Override
+    public LogEnd end() throws IOException {
+        ServiceCalls.Answer answer = calls.call(address, "/api/values?from=latest&limit=1", null, ANSWER_MAX);
+        String page = new String(answer.body(), StandardCharsets.UTF_8);
+        Matcher log = LOG_ID.matcher(page);
+        Matcher last = LAST.matcher(page);
+        if (answer.status() != HttpURLConnection.HTTP_OK || !log.find() || !last.find()) {
+            throw answers(answer.status());
+        }
+        return new LogEnd(LogId.parse(log.group(1)), Long.parseLong(last.group(1)));
+    }
+
     private @Nullable String find(Pattern number, String path) throws IOException {
         Matcher found =
                 number.matcher(new String(calls.call(address, path, null, ANSWER_MAX).body(), StandardCharsets.UTF_8));
@@ -134,7 +148,7 @@ public final class HttpLearner implements LearnerCalls {
     @Override
     public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
         // Unlike the JDK's newer client, a connection limits each wait for more of the answer.
-        HttpURLConnection connection = calls.open(address, pathOf(name, "" + instance), ANSWER_MAX);
+        HttpURLConnection connection = calls.open(address, pathOf(name, "" + instance), STATE_MAX);
         int status = connection.getResponseCode();
         String log = Objects.requireNonNullElse(connection.getHeaderField(LOG), "");
         if (status != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {

@@ -69,6 +69,9 @@ public interface LearnerCalls extends SnapshotCalls {
      */
     byte[] page(Map<String, String> query) throws IOException, InterruptedException;
 
+    /** Returns where the learner's own log ends. The learner asks nobody for that. */
+    LogEnd end() throws IOException;
+
     /** Returns what asks the learner about appends. */
     StreamCalls streams() throws IOException;
 }

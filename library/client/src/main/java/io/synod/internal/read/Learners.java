@@ -5,11 +5,13 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
+import io.synod.submission.HedgedCalls;
 import io.synod.submission.StreamCalls;
+import io.synod.submission.Workers;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,13 +34,21 @@ public final class Learners {
     private final Map<Supplier<Memberships>, LogId> sources = new LinkedHashMap<>();
     private final Set<LogId> left = new HashSet<>();
     private volatile Known known;
+    private final boolean spreads;
+    private final HedgedCalls subscriptions = new HedgedCalls();
+    private final HedgedCalls reads = new HedgedCalls();
+    private final SnapshotWaiting snapshots = new SnapshotWaiting.OnThreads();
+    /** The monitor of this field guards it. */
+    private final Standings<LearnerCalls> standings = new Standings<>();
+    private final Workers asking = new Workers("synod-question", Integer.MAX_VALUE);
 
-    /** Makes learners that never change; there is at least one. */
+    /** Makes learners that never change, in the order in which they are asked; there is at least one. */
     public Learners(List<LearnerCalls> all) {
-        this(all, members -> all);
+        this(all, members -> all, false);
     }
 
-    private Learners(List<LearnerCalls> first, Function<Membership, List<LearnerCalls>> ofMembers) {
+    private Learners(List<LearnerCalls> first, Function<Membership, List<LearnerCalls>> ofMembers, boolean spreads) {
+        this.spreads = spreads;
         this.known = new Known(LogId.UNKNOWN, 0, first);
         this.ofMembers = ofMembers;
     }
@@ -57,7 +67,7 @@ public final class Learners {
      */
     public static Learners of(ClusterFile cluster, ServiceCalls calls) {
         return new Learners(over(calls, cluster.learnerAddresses()),
-                members -> over(calls, cluster.learnerAddresses(members)));
+                members -> over(calls, cluster.learnerAddresses(members)), true);
     }
 
     /** Takes the members from a client node from now on, whenever that knows newer ones. */
@@ -94,9 +104,58 @@ public final class Learners {
                 .max(Comparator.comparingInt(Memberships::number)).orElse(null);
     }
 
-    /** Draws the learner to begin with, so that applications spread over all learners. */
+    /** Returns the index of the learner to begin with. Applications spread over all learners of a cluster. */
     int any() {
-        return ThreadLocalRandom.current().nextInt(all().size());
+        return spreads ? ThreadLocalRandom.current().nextInt(all().size()) : 0;
+    }
+
+    /** Returns the present learners, beginning with the given one; with {@link #any} if that is null or has left. */
+    List<LearnerCalls> beginningWith(@Nullable LearnerCalls first) {
+        List<LearnerCalls> all = new ArrayList<>(all());
+        int index = first == null ? -1 : all.indexOf(first);
+        Collections.rotate(all, -(index < 0 ? any() : index));
+        return all;
+    }
+
+    HedgedCalls subscriptions() {
+        return subscriptions;
+    }
+
+    /** Returns what makes the calls that any one learner can answer. */
+    public HedgedCalls reads() {
+        return reads;
+    }
+
+    public SnapshotWaiting snapshots() {
+        return snapshots;
+    }
+
+    /**
+     * Returns whether a learner is {@linkplain Standings outrun} by another, as far as that is known. The call does not
+     * wait. It has all learners asked for later calls, at most once a second.
+     */
+    boolean isOutrun(LearnerCalls learner) {
+        List<LearnerCalls> all = all();
+        if (all.size() == 1) {
+            return false;
+        }
+        synchronized (standings) {
+            standings.toAsk(all, System.nanoTime()).forEach(one -> asking.execute(() -> askForEnd(one)));
+            return standings.isOutrun(learner);
+        }
+    }
+
+    private void askForEnd(LearnerCalls learner) {
+        LogEnd end = null;
+        try {
+            end = learner.end();
+        } catch (IOException ignored) {
+            // A reader of this learner meets the failure itself.
+        } finally {
+            synchronized (standings) {
+                standings.onAnswer(learner, end);
+            }
+        }
     }
 
     /** Returns a learner by any number, which counts round. */

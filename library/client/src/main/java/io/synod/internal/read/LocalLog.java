@@ -14,6 +14,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Output;
 import io.synod.runtime.EventLoop;
+import io.synod.submission.HedgedCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -146,22 +147,26 @@ public final class LocalLog {
 
     /** Asks learners for the log's state at this instance or a later one; returns null if no learner gives it. */
     private @Nullable LogState load(LogId log, long instance) {
-        int learner = learners.any();
+        try {
+            return learners.reads()
+                    .<LearnerCalls, LogState>first(learners.beginningWith(null), one -> loadAt(one, log, instance))
+                    .getLast() instanceof HedgedCalls.Answered(var unused, LogState state) ? state : null;
+        } catch (InterruptedException | Failure e) {
+            return null;
+        }
+    }
+
+    /** A learner may be a moment behind this process's own client node. */
+    private static LogState loadAt(LearnerCalls learner, LogId log, long instance)
+            throws IOException, InterruptedException {
         for (int i = 0; i < TRIES; i++) {
-            try {
-                LogState state = read(learners.get(learner).state(), log);
-                if (state != null && state.position() >= instance) {
-                    return state;
-                }
-            } catch (IOException e) {
-                // Another learner may give the state.
-            } catch (InterruptedException | Failure e) {
-                return null;
+            LogState state = read(learner.state(), log);
+            if (state != null && state.position() >= instance) {
+                return state;
             }
-            learner++;
             LockSupport.parkNanos(RETRY_NANOS);
         }
-        return null;
+        throw new IOException("it has not reached instance " + instance + " of log " + log);
     }
 
     /** Returns null if the state is of another log, or in a format that this version does not know. */

@@ -7,6 +7,7 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
+import io.synod.submission.HedgedCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -17,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the delivered log from a position on, from whichever learner has it. When a learner goes away, the feed asks
- * the next learner for what follows. One thread reads.
+ * Reads the delivered log from a position on, from whichever learner has it. When a learner goes away, or brings
+ * nothing while others go on, the feed asks the next learner for what follows. One thread reads.
  */
 public final class LogFeed implements AutoCloseable {
 
@@ -88,6 +89,11 @@ public final class LogFeed implements AutoCloseable {
     private boolean isCurrent;
     private volatile LearnerCalls.@Nullable Subscription connection;
     private volatile boolean closed;
+    /** The learner of the newest connection, and whether the feed had others to choose from. */
+    private @Nullable LearnerCalls learner;
+    private boolean hasOthers;
+    /** When the feed last got further, or got a part of a frame. */
+    private long newsNanos = System.nanoTime();
 
     private LogFeed(Learners learners, LogId log, String from) {
         this.learners = learners;
@@ -148,7 +154,7 @@ public final class LogFeed implements AutoCloseable {
     /**
      * Gives the consumer the values that came together next.
      *
-     * @param nanos how long to wait for them
+     * @param nanos how long to wait for them at most
      * @return whether the consumer was given anything
      * @throws Failure.LogGone if no learner that answers within a minute has what follows
      * @throws Failure if a learner refuses to be read
@@ -161,7 +167,11 @@ public final class LogFeed implements AutoCloseable {
                 return false;
             }
         }
-        Object next = open.take(nanos);
+        Object next = open.take(hasOthers ? Math.min(nanos, Standings.ROUND_NANOS) : nanos);
+        if (open.takeNewsOfPart()) {
+            newsNanos = System.nanoTime();
+            failover.onPart();
+        }
         if (next instanceof ByteBuffer frame) {
             if (hasValues(frame.get(frame.position()))) {
                 if (failover.passesOver(new LogId(frame.getLong(frame.position() + 1)), learners::all)) {
@@ -171,14 +181,35 @@ public final class LogFeed implements AutoCloseable {
                 failover.onValues();
             }
             failover.onFrame();
-            return give(frame, consumer);
+            long formerInstance = instance;
+            int formerIndex = index;
+            boolean isGiven = give(frame, consumer);
+            if (instance != formerInstance || index != formerIndex) {
+                newsNanos = System.nanoTime();
+                // The first frame may only confirm where the feed begins.
+                if (formerInstance != 0) {
+                    failover.onCaughtUp();
+                }
+            }
+            return isGiven;
         }
         if (next instanceof Disconnection end) {
             disconnect();
             ended(end, consumer);
             pause(nanos);
+        } else if (isOutrunAmong(learners)) {
+            disconnect();
+            failover.onStalled(learners.all(), from(), System.nanoTime());
         }
         return false;
+    }
+
+    /**
+     * Returns whether the feed has got nothing for a second, and its learner is {@linkplain Standings outrun} by one of
+     * the given learners. The call does not wait, and must be repeated to find that out.
+     */
+    public boolean isOutrunAmong(Learners rivals) {
+        return learner != null && System.nanoTime() - newsNanos >= Standings.ROUND_NANOS && rivals.isOutrun(learner);
     }
 
     /**
@@ -188,14 +219,7 @@ public final class LogFeed implements AutoCloseable {
      * @throws Failure.LogGone as {@link Failover#onRead} does
      */
     public void leaveIfStalled(BooleanSupplier isBehind) {
-        LearnerCalls.Subscription open = connection;
-        if (open == null) {
-            return;
-        }
-        if (open.takeNewsOfPart()) {
-            failover.onPart();
-        }
-        if (failover.onRead(isBehind.getAsBoolean(), learners.all(), from(), System.nanoTime())) {
+        if (isConnected() && failover.onRead(isBehind.getAsBoolean(), learners.all(), from(), System.nanoTime())) {
             disconnect();
         }
     }
@@ -231,17 +255,26 @@ public final class LogFeed implements AutoCloseable {
         if (onlySession != null) {
             query.put("client", onlySession.toString());
         }
-        try {
-            LearnerCalls.Subscription made = failover.choose(learners.all()).subscribe(query);
+        List<LearnerCalls> all = learners.all();
+        hasOthers = all.size() > 1;
+        List<HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription>> outcomes = learners.subscriptions()
+                .first(failover.candidates(all), one -> one.subscribe(query), LearnerCalls.Subscription::close);
+        if (outcomes.getLast() instanceof HedgedCalls.Answered(LearnerCalls answering, var made)) {
+            failover.turnTo(answering, all);
+            learner = answering;
             connection = made;
             if (closed) {
                 made.close();
             }
             return made;
-        } catch (LearnerCalls.NotOpenedException e) {
-            ended(e.end(), consumer);
-        } catch (IOException e) {
-            consumer.tokenUnreadable(e);
+        }
+        for (HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription> outcome : outcomes) {
+            failover.turnTo(outcome.node(), all);
+            if (outcome instanceof HedgedCalls.Failed(var unused, LearnerCalls.NotOpenedException refusal)) {
+                ended(refusal.end(), consumer);
+            } else if (outcome instanceof HedgedCalls.Failed(var unused, IOException why)) {
+                consumer.tokenUnreadable(why);
+            }
         }
         pause(nanos);
         return null;

@@ -4,6 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.Place;
+import io.synod.submission.HedgedCalls;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a finite part of the log, page by page, from whichever learner has it. Thread-safe. */
 public final class LogPages {
@@ -25,7 +27,7 @@ public final class LogPages {
      */
     public record End(LogId log, Place next, boolean isComplete) {}
 
-    private record Page(Place next, long first, long last, LogId log, ByteBuffer frame) {}
+    private record Page(LearnerCalls learner, Place next, long first, long last, LogId log, ByteBuffer frame) {}
 
     private final Learners learners;
     private final List<String> streams;
@@ -42,13 +44,12 @@ public final class LogPages {
      * @throws Failure if no learner gives that
      */
     public End read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
-        int learner = learners.any();
-        Page page = page(learner, log, Map.of("from", from));
+        Page page = page(null, log, Map.of("from", from));
         boolean isComplete = !from.equals("earliest") || page.first <= 1;
         long present = page.last;
         give(page, consumer);
         while (page.next.instance() <= present) {
-            page = page(learner, page.log, Map.of("from", page.next.toString()));
+            page = page(page.learner, page.log, Map.of("from", page.next.toString()));
             give(page, consumer);
         }
         return new End(page.log, page.next, isComplete);
@@ -63,7 +64,7 @@ public final class LogPages {
     public End readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
         LogId log = LogId.UNKNOWN;
         String before = "latest";
-        int learner = learners.any();
+        LearnerCalls learner = null;
         while (true) {
             Page page = page(learner, log, Map.of("from", before, "order", "newest", "limit",
                     Long.toString(Math.min(wanted.getAsLong(), 10_000))));
@@ -72,6 +73,7 @@ public final class LogPages {
             if (left <= 0 || !new Place(page.first, 0).isBefore(page.next)) {
                 return new End(page.log, page.next, left <= 0 || page.first <= 1);
             }
+            learner = page.learner;
             log = page.log;
             before = page.next.toString();
         }
@@ -93,9 +95,11 @@ public final class LogPages {
     }
 
     /**
-     * @param first the learner to ask first. One read stays with one, since learners may have retained different parts
+     * @param first the learner to ask first; null for any. One read stays with one learner while that answers, since
+     *     learners may have retained different parts
      */
-    private Page page(int first, LogId log, Map<String, String> parameters) throws InterruptedException {
+    private Page page(@Nullable LearnerCalls first, LogId log, Map<String, String> parameters)
+            throws InterruptedException {
         Map<String, String> query = new LinkedHashMap<>(parameters);
         if (log.isKnown()) {
             query.put("log", log.toString());
@@ -104,25 +108,38 @@ public final class LogPages {
             query.put("stream", String.join("\n", streams));
         }
         Failure failure = null;
-        for (int i = 0; i < learners.all().size(); i++) {
-            LearnerCalls learner = learners.get(first + (long) i);
-            try {
-                ByteBuffer in = ByteBuffer.wrap(learner.page(query));
-                if (in.remaining() < HEAD_BYTES) {
-                    throw new IOException("its answer is cut short");
-                }
-                return new Page(Place.read(in), in.getLong(), in.getLong(), new LogId(in.getLong()), in);
-            } catch (LearnerCalls.NotOpenedException e) {
-                int status = e.end().code();
-                boolean isGone = status == HttpURLConnection.HTTP_GONE || status == HttpURLConnection.HTTP_CONFLICT;
-                failure = isGone ? new Failure.LogGone(e.end().reason())
-                        : failure != null ? failure : new Failure(e.end().reason()
-                                + (status == HttpURLConnection.HTTP_NOT_FOUND
-                                        ? "; its version has no streams, so upgrade the servers" : ""));
-            } catch (IOException e) {
-                failure = failure != null ? failure : new Failure("no learner answers (" + learner + ": " + e + ")", e);
+        for (HedgedCalls.Outcome<LearnerCalls, Page> outcome : learners.reads()
+                .<LearnerCalls, Page>first(learners.beginningWith(first), learner -> pageAt(learner, query))) {
+            if (outcome instanceof HedgedCalls.Answered(var unused, Page page)) {
+                return page;
+            }
+            if (outcome instanceof HedgedCalls.Failed(LearnerCalls learner, IOException why)) {
+                Failure next = failureOf(learner, why);
+                failure = failure == null || next instanceof Failure.LogGone ? next : failure;
             }
         }
         throw Objects.requireNonNull(failure);
+    }
+
+    private static Page pageAt(LearnerCalls learner, Map<String, String> query)
+            throws IOException, InterruptedException {
+        ByteBuffer in = ByteBuffer.wrap(learner.page(query));
+        if (in.remaining() < HEAD_BYTES) {
+            throw new IOException("its answer is cut short");
+        }
+        return new Page(learner, Place.read(in), in.getLong(), in.getLong(), new LogId(in.getLong()), in);
+    }
+
+    private static Failure failureOf(LearnerCalls learner, IOException why) {
+        if (!(why instanceof LearnerCalls.NotOpenedException refusal)) {
+            return new Failure("no learner answers (" + learner + ": " + why + ")", why);
+        }
+        String reason = refusal.end().reason();
+        return switch (refusal.end().code()) {
+            case HttpURLConnection.HTTP_GONE, HttpURLConnection.HTTP_CONFLICT -> new Failure.LogGone(reason);
+            case HttpURLConnection.HTTP_NOT_FOUND ->
+                    new Failure(reason + "; its version has no streams, so upgrade the servers");
+            default -> new Failure(reason);
+        };
     }
 }

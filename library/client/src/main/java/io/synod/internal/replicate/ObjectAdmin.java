@@ -8,8 +8,10 @@ import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.SnapshotCalls;
 import io.synod.internal.state.Spool;
+import io.synod.learner.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.submission.HedgedCalls;
 import io.synod.submission.ValueOutcome.Decided;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -121,20 +124,21 @@ public final class ObjectAdmin {
      */
     public static long confirm(List<String> listed, Appender appender, Learners learners) throws InterruptedException {
         String why = "the log is below protocol level 4; run 'synod upgrade' first";
-        for (SnapshotCalls learner : learners.all()) {
-            try {
-                // Any name does for this question.
-                if (learner.historyOf("-") != null) {
-                    for (String name : listed) {
-                        // A change tells learners that the object exists, even if its snapshots are lost one day.
-                        ObjectAdmin object = new ObjectAdmin(name, appender, learners);
-                        var unused = object.submit(new Notice.Tick());
-                        var unusedToo = object.submit(new Notice.Farewell());
-                    }
-                    return await(Notices.submit(appender, ObjectLayout.confirmation().toByteArray(), LogId.UNKNOWN))
-                            .instance();
+        // Any name does for this question.
+        for (HedgedCalls.Outcome<SnapshotCalls, Optional<ObjectHistory>> outcome : learners.snapshots()
+                .all(learners.all(), learner -> Optional.ofNullable(learner.historyOf("-")),
+                        SnapshotStore.GRACE_NANOS)) {
+            if (outcome instanceof HedgedCalls.Answered(var unusedLearner, var history) && history.isPresent()) {
+                for (String name : listed) {
+                    // A change tells learners that the object exists, even if its snapshots are lost one day.
+                    ObjectAdmin object = new ObjectAdmin(name, appender, learners);
+                    var unused = object.submit(new Notice.Tick());
+                    var unusedToo = object.submit(new Notice.Farewell());
                 }
-            } catch (IOException e) {
+                return await(Notices.submit(appender, ObjectLayout.confirmation().toByteArray(), LogId.UNKNOWN))
+                        .instance();
+            }
+            if (outcome instanceof HedgedCalls.Failed(SnapshotCalls learner, IOException e)) {
                 why = learner + " does not say whether the log is at protocol level 4: " + e.getMessage();
             }
         }

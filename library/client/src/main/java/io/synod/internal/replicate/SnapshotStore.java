@@ -3,11 +3,13 @@ package io.synod.internal.replicate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.read.SnapshotWaiting;
 import io.synod.internal.state.Spool;
 import io.synod.learner.ObjectHistory;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.submission.HedgedCalls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
@@ -20,17 +22,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores and loads the snapshots of one replicated object, and the list of its skipped commands. Learners keep them as
- * checkpoints.
+ * checkpoints. All learners are called at once, and once one has answered, the others are waited for only briefly.
  */
 public final class SnapshotStore {
 
@@ -38,6 +37,9 @@ public final class SnapshotStore {
 
     /** So many instances after a snapshot are quickly read, and their notices tell which other copies run. */
     private static final long READ_ANYWAY = 100;
+    static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** An upload waits longer, since a learner of 0.3.0 gets a snapshot in no other way. */
+    private static final long UPLOAD_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /**
      * A state of the object.
@@ -121,6 +123,8 @@ public final class SnapshotStore {
         /** Why a learner that may have a snapshot has not said so. */
         @Nullable
         String silent;
+        /** Is true if a learner was not waited for. */
+        boolean isCutShort;
 
         int diskless;
 
@@ -158,34 +162,8 @@ public final class SnapshotStore {
         }
     }
 
-    /** Says how an upload waits. The simulation has no threads, and waits in its own time. */
-    public interface Waiting {
-
-        /** Waits on threads that do not depend on the carriers of virtual threads. */
-        Waiting THREADS = new Waiting() {
-            @Override
-            public void sleep(long millis) throws InterruptedException {
-                TimeUnit.MILLISECONDS.sleep(millis);
-            }
-
-            @Override
-            public List<String> sideBySide(List<Callable<String>> tasks) throws InterruptedException {
-                try (ExecutorService threads = Executors
-                        .newThreadPerTaskExecutor(Thread.ofPlatform().name("synod-upload").daemon().factory())) {
-                    return threads.invokeAll(tasks).stream().map(task -> task.state() == Future.State.SUCCESS
-                            ? task.resultNow() : String.valueOf(task.exceptionNow().getMessage())).toList();
-                }
-            }
-        };
-
-        void sleep(long millis) throws InterruptedException;
-
-        /** Runs tasks at the same time. Returns the result of each task, or the message of its exception. */
-        List<String> sideBySide(List<Callable<String>> tasks) throws InterruptedException;
-    }
-
     private final Supplier<? extends List<? extends SnapshotCalls>> learners;
-    private final Waiting waiting;
+    private final SnapshotWaiting waiting;
     private final Supplier<Spool> spools;
     private final String name;
     private final String snapshots;
@@ -194,12 +172,12 @@ public final class SnapshotStore {
 
     /** @param spools gives an empty spool for each snapshot that is loaded */
     public SnapshotStore(Learners learners, String name, Supplier<Spool> spools) {
-        this(learners::all, name, Waiting.THREADS, spools);
+        this(learners::all, name, learners.snapshots(), spools);
     }
 
     /** @param learners gives the present learners, of which there is at least one */
-    public SnapshotStore(Supplier<? extends List<? extends SnapshotCalls>> learners, String name, Waiting waiting,
-            Supplier<Spool> spools) {
+    public SnapshotStore(Supplier<? extends List<? extends SnapshotCalls>> learners, String name,
+            SnapshotWaiting waiting, Supplier<Spool> spools) {
         this.spools = spools;
         this.learners = learners;
         this.waiting = waiting;
@@ -216,10 +194,14 @@ public final class SnapshotStore {
      * @throws Failure.LogGone if there is no snapshot, and a part of the log is gone that may have changed the object
      */
     public Found newest(LogId clientLog) throws IOException, InterruptedException {
-        Answers first = askAll().requireAny();
-        Answers answers = first.holder == null ? ask(first.answering, name).requireAny() : first;
-        Set<String> skipped = skips(first.answering);
-        ObjectHistory known = history(first.answering, clientLog, answers);
+        return newest(clientLog, GRACE_NANOS);
+    }
+
+    private Found newest(LogId clientLog, long graceNanos) throws IOException, InterruptedException {
+        Answers first = askAll(graceNanos).requireAny();
+        Answers answers = first.holder == null ? ask(first.answering, name, graceNanos).requireAny() : first;
+        Set<String> skipped = skips(first.answering, graceNanos);
+        ObjectHistory known = history(first.answering, clientLog, answers, graceNanos);
         // A learner that a recovery has left out knows instances that the cluster's log lacks.
         ObjectHistory history = known != null && known.log().equals(clientLog) ? known : null;
         Snapshot snapshot = answers.load(spools, first.holder == null);
@@ -227,7 +209,7 @@ public final class SnapshotStore {
             return new Found(snapshot, skipped, areDiskless,
                     history != null && history.log().equals(snapshot.log()) ? history : null);
         }
-        long retained = firstRetained();
+        long retained = firstRetained(answers, graceNanos);
         String silent = first.silent == null ? answers.silent : first.silent;
         Found fromCreation = new Found(null, skipped, areDiskless, history);
         boolean isCreationKnown = history != null && (history.past() == ObjectHistory.Past.NONE
@@ -238,6 +220,10 @@ public final class SnapshotStore {
         }
         if (retained <= 1) {
             return new Found(null, skipped, areDiskless, null);
+        }
+        if (first.isCutShort || answers.isCutShort) {
+            // Only the learners that were not waited for can still help.
+            return newest(clientLog, Long.MAX_VALUE);
         }
         if (silent != null) {
             throw new IOException("it is not known whether there is a snapshot of '" + name + "': " + silent);
@@ -268,73 +254,85 @@ public final class SnapshotStore {
     }
 
     /** Returns what the learner that is furthest knows of the object, in the client's log if any learner is in it. */
-    private @Nullable ObjectHistory history(List<SnapshotCalls> asked, LogId clientLog, Answers answers)
-            throws InterruptedException {
+    private @Nullable ObjectHistory history(List<SnapshotCalls> asked, LogId clientLog, Answers answers,
+            long graceNanos) throws InterruptedException {
         List<ObjectHistory> known = new ArrayList<>();
-        for (SnapshotCalls learner : asked) {
-            try {
-                Optional.ofNullable(learner.historyOf(name)).ifPresent(known::add);
-            } catch (IOException e) {
-                answers.silent = learner + ": " + e;
-            }
-        }
+        gather(asked, learner -> Optional.ofNullable(learner.historyOf(name)), graceNanos, answers,
+                (learner, history) -> history.ifPresent(known::add));
         return known.stream().max(Comparator.comparing((ObjectHistory one) -> one.log().equals(clientLog))
                 .thenComparingLong(ObjectHistory::instance)).orElse(null);
     }
 
     /** Returns the positions of the entries that operators have had skipped, as some learners know them. */
     Set<String> skips(List<? extends SnapshotCalls> asked) throws IOException, InterruptedException {
-        Snapshot listed = ask(asked, skips).requireAny().load(Spool::inHeap, false);
+        return skips(asked, GRACE_NANOS);
+    }
+
+    private Set<String> skips(List<? extends SnapshotCalls> asked, long graceNanos)
+            throws IOException, InterruptedException {
+        Snapshot listed = ask(asked, skips, graceNanos).requireAny().load(Spool::inHeap, false);
         return listed == null ? Set.of() : Set.copyOf(
                 new String(listed.bytes.read(0, listed.bytes.size()), StandardCharsets.UTF_8).lines().toList());
     }
 
     /** Asks learners for the newest snapshot; null if they keep none. */
     public @Nullable Newest askNewest() throws InterruptedException {
-        Answers answers = askAll();
+        Answers answers = askAll(GRACE_NANOS);
         return areDiskless ? null : answers.newest;
     }
 
     /** As {@link #askNewest}, but also for the snapshots of a library without versions. */
     public @Nullable Newest askNewestOfAnyFormat() throws InterruptedException {
-        Answers answers = askAll();
-        return areDiskless ? null : answers.holder == null ? ask(answers.answering, name).newest : answers.newest;
+        Answers answers = askAll(GRACE_NANOS);
+        return areDiskless ? null
+                : answers.holder == null ? ask(answers.answering, name, GRACE_NANOS).newest : answers.newest;
     }
 
-    private Answers askAll() throws InterruptedException {
+    private Answers askAll(long graceNanos) throws InterruptedException {
         List<? extends SnapshotCalls> all = learners.get();
-        Answers answers = ask(all, snapshots);
+        Answers answers = ask(all, snapshots, graceNanos);
         areDiskless = answers.diskless == all.size();
         return answers;
     }
 
-    private static Answers ask(List<? extends SnapshotCalls> asked, String checkpoint) throws InterruptedException {
+    private Answers ask(List<? extends SnapshotCalls> asked, String checkpoint, long graceNanos)
+            throws InterruptedException {
         Answers answers = new Answers(checkpoint);
-        for (SnapshotCalls learner : asked) {
-            try {
-                SnapshotCalls.Newest answer = learner.newestSnapshot(checkpoint);
-                if (answer instanceof SnapshotCalls.Newest.Has has && has.instance() > answers.newest.instance()) {
-                    answers.newest = new Newest(has.instance(), has.age());
-                    answers.holder = learner;
-                }
-                answers.diskless += answer instanceof SnapshotCalls.Newest.KeepsNothing ? 1 : 0;
-                answers.answering.add(learner);
-            } catch (IOException e) {
-                answers.silent = learner + ": " + e;
+        gather(asked, learner -> learner.newestSnapshot(checkpoint), graceNanos, answers, (learner, answer) -> {
+            if (answer instanceof SnapshotCalls.Newest.Has has && has.instance() > answers.newest.instance()) {
+                answers.newest = new Newest(has.instance(), has.age());
+                answers.holder = learner;
             }
-        }
+            answers.diskless += answer instanceof SnapshotCalls.Newest.KeepsNothing ? 1 : 0;
+            answers.answering.add(learner);
+        });
         return answers;
     }
 
-    /** Returns the first instance that any answering learner still has; the greatest number if none answers. */
-    private long firstRetained() throws InterruptedException {
-        long first = Long.MAX_VALUE;
-        for (SnapshotCalls learner : learners.get()) {
-            try {
-                first = first <= 1 ? first : Math.min(first, learner.firstInstance());
-            } catch (IOException ignored) {
-                // Another learner may have the whole log.
+    /** Hands on the answers of learners in their order, and notes which learners have given none. */
+    private <R> void gather(List<? extends SnapshotCalls> asked, HedgedCalls.Call<SnapshotCalls, R> call,
+            long graceNanos, Answers notes, BiConsumer<SnapshotCalls, R> answers) throws InterruptedException {
+        for (HedgedCalls.Outcome<SnapshotCalls, R> outcome : waiting.all(asked, call, graceNanos)) {
+            switch (outcome) {
+                case HedgedCalls.Answered<SnapshotCalls, R> one -> answers.accept(one.node(), one.answer());
+                case HedgedCalls.Failed<SnapshotCalls, R> one -> notes.silent = one.node() + ": " + one.why();
+                case HedgedCalls.Late<SnapshotCalls, R> one -> {
+                    notes.silent = one.node() + ": it does not answer in time";
+                    notes.isCutShort = true;
+                }
             }
+        }
+    }
+
+    /** Returns the first instance that any answering learner still has; the greatest number if none answers. */
+    private long firstRetained(Answers notes, long graceNanos) throws InterruptedException {
+        long first = Long.MAX_VALUE;
+        for (HedgedCalls.Outcome<SnapshotCalls, Long> outcome : waiting.all(learners.get(),
+                SnapshotCalls::firstInstance, graceNanos)) {
+            if (outcome instanceof HedgedCalls.Answered<SnapshotCalls, Long> one) {
+                first = Math.min(first, one.answer());
+            }
+            notes.isCutShort |= outcome instanceof HedgedCalls.Late;
         }
         return first;
     }
@@ -360,32 +358,30 @@ public final class SnapshotStore {
                 SnapshotCalls.Upload.of(String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Learners are called side by side, so that one which is silent delays no other. */
     private void storeAtAll(String checkpoint, LogId log, long instance, SnapshotCalls.Upload bytes)
             throws IOException, InterruptedException {
-        List<Callable<String>> calls = learners.get().stream()
-                .<Callable<String>>map(learner -> () -> storeAt(learner, checkpoint, log, instance, bytes)).toList();
-        List<String> refusals = waiting.sideBySide(calls);
-        if (!refusals.contains("")) {
-            throw new IOException(refusals.getFirst());
+        List<HedgedCalls.Outcome<SnapshotCalls, Boolean>> outcomes = waiting.all(learners.get(),
+                learner -> storeAt(learner, checkpoint, log, instance, bytes), UPLOAD_GRACE_NANOS);
+        if (outcomes.stream().noneMatch(HedgedCalls.Answered.class::isInstance)) {
+            throw ((HedgedCalls.Failed<SnapshotCalls, Boolean>) outcomes.getFirst()).why();
         }
     }
 
-    /** Returns why a learner has not taken a checkpoint; empty if it has. */
-    private String storeAt(SnapshotCalls learner, String checkpoint, LogId log, long instance,
-            SnapshotCalls.Upload bytes)
-            throws InterruptedException {
+    /** Returns true when a learner has taken a checkpoint. */
+    private boolean storeAt(SnapshotCalls learner, String checkpoint, LogId log, long instance,
+            SnapshotCalls.Upload bytes) throws IOException, InterruptedException {
         String refusal = "";
         // A copy may be ahead of a learner for a moment, and a learner stores only a few checkpoints at a time.
         for (long pauseMillis : new long[] {0, 20, 100, 400}) {
             waiting.sleep(pauseMillis);
             try {
                 learner.storeSnapshot(checkpoint, log, instance, bytes);
-                return "";
-            } catch (IOException e) {
+                return true;
+            } catch (IOException | Spool.FileException | Failure e) {
+                // The spool fails too, if its file is damaged or the caller has stopped waiting and closed it.
                 refusal = learner + ": " + Objects.requireNonNullElse(e.getMessage(), "it cannot be reached");
             }
         }
-        return refusal;
+        throw new IOException(refusal);
     }
 }

@@ -135,6 +135,16 @@ class FailoverTests {
     }
 
     @Test
+    void aLearnerThatWasLeftDoesNotOvertakeTheNextUntilTheReaderGetsFurther() {
+        assertThat(failover.candidates(ALL)).containsExactly("b", "a");
+        failover.turnTo("a", ALL);
+        failover.onEnded(GONE, ALL, "7:0", 0);
+        assertThat(failover.candidates(ALL)).containsExactly("b");
+        failover.onCaughtUp();
+        assertThat(failover.candidates(ALL)).containsExactly("b", "a");
+    }
+
+    @Test
     void pausesDoubleUntilALearnerSendsSomething() {
         assertThat(LongStream.generate(failover::nextPauseMillis).limit(9).toArray())
                 .containsExactly(10, 20, 40, 80, 160, 320, 640, 1_000, 1_000);

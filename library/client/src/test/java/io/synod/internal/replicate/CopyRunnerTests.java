@@ -6,6 +6,7 @@ import io.synod.Command;
 import io.synod.MachineRig;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
+import io.synod.internal.read.LogEnd;
 import io.synod.internal.read.ObjectFeed;
 import io.synod.internal.state.Spool;
 import io.synod.learner.ObjectHistory;
@@ -79,6 +80,11 @@ class CopyRunnerTests {
 
     /** It has no disk, so a copy that differs replays the log at once. */
     private final class DisklessLearner implements LearnerCalls {
+        @Override
+        public LogEnd end() {
+            return new LogEnd(LogId.UNKNOWN, 0);
+        }
+
         @Override
         public Subscription subscribe(Map<String, String> query) {
             Feed feed = new Feed();

@@ -2,6 +2,7 @@ package io.synod.embedded.internal;
 
 import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.LearnerCalls;
+import io.synod.internal.read.LogEnd;
 import io.synod.learner.ObjectHistory;
 import io.synod.learner.storage.Checkpoint;
 import io.synod.node.client.InProcessStreamCalls;
@@ -87,6 +88,12 @@ final class InProcessLearner implements LearnerCalls {
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public LogEnd end() throws IOException {
+        LearnerPart learner = learner();
+        return new LogEnd(learner.log().logId(), learner.log().last());
     }
 
     @Override

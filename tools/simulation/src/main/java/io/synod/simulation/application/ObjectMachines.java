@@ -1,6 +1,7 @@
 package io.synod.simulation.application;
 
 import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.read.SnapshotWaiting;
 import io.synod.internal.replicate.SnapshotStore;
 import io.synod.internal.state.Spool;
 import io.synod.lock.internal.LockTable;
@@ -11,7 +12,7 @@ import java.util.List;
 public interface ObjectMachines {
 
     /** @param learners the learners that the application's client knows */
-    default SnapshotStore snapshots(List<SnapshotCalls> learners, String object, SnapshotStore.Waiting waiting) {
+    default SnapshotStore snapshots(List<SnapshotCalls> learners, String object, SnapshotWaiting waiting) {
         return new SnapshotStore(() -> learners, object, waiting, Spool::inHeap);
     }
 

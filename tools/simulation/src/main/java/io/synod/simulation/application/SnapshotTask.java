@@ -3,6 +3,7 @@ package io.synod.simulation.application;
 import io.synod.internal.Failure;
 import io.synod.internal.read.HttpLearner;
 import io.synod.internal.read.SnapshotCalls;
+import io.synod.internal.read.SnapshotWaiting;
 import io.synod.internal.replicate.SnapshotStore;
 import io.synod.learner.ObjectHistory;
 import io.synod.protocol.Bytes;
@@ -12,6 +13,7 @@ import io.synod.simulation.learner.Answer;
 import io.synod.simulation.learner.Checkpoint;
 import io.synod.simulation.learner.LearnerService;
 import io.synod.simulation.learner.Refusal;
+import io.synod.submission.HedgedCalls;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * the answer has come, the method runs again from its beginning, and is given the earlier answers from a record. That
  * works because the method depends on nothing but those answers.
  */
-final class SnapshotTask<T> implements SnapshotStore.Waiting {
+final class SnapshotTask<T> implements SnapshotWaiting {
 
     /** As long as {@link HttpLearner} waits. */
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -53,8 +54,10 @@ final class SnapshotTask<T> implements SnapshotStore.Waiting {
         }
     }
 
-    /** The place of a wait in the code. The branch is 0, or the number of a task that runs beside others. */
-    private record Wait(int branch, int step) {}
+    /** The place of a wait in the code. The branch is null, or names a call that runs beside others. */
+    private record Wait(@Nullable Branch branch, int step) {}
+
+    private record Branch(Wait fork, int number) {}
 
     private final SimulatedProcess process;
     private final SnapshotStore store;
@@ -63,8 +66,10 @@ final class SnapshotTask<T> implements SnapshotStore.Waiting {
     private final Consumer<Exception> failed;
     private final Map<Wait, Object> answers = new HashMap<>();
     private final Set<Wait> begun = new HashSet<>();
+    private final Map<Wait, Long> forkNanos = new HashMap<>();
+    private boolean hasEnded;
     private IntConsumer unanswering = _ -> {};
-    private Wait next = new Wait(0, 0);
+    private Wait next = new Wait(null, 0);
 
     /** @param failed takes the {@link IOException} or the {@link Failure} that the code throws */
     SnapshotTask(SimulatedProcess process, String object, Code<T> code, Consumer<T> done, Consumer<Exception> failed) {
@@ -84,18 +89,24 @@ final class SnapshotTask<T> implements SnapshotStore.Waiting {
 
     /** Runs the code as far as it has answers. */
     private void resume() {
-        next = new Wait(0, 0);
+        if (hasEnded) {
+            // A call that was not waited for has ended.
+            return;
+        }
+        next = new Wait(null, 0);
         T result;
         try {
             result = code.run(store);
         } catch (Pending _) {
             return;
         } catch (IOException | Failure e) {
+            hasEnded = true;
             failed.accept(e);
             return;
         } catch (InterruptedException e) {
             throw RunFailure.crash(process.toString(), e);
         }
+        hasEnded = true;
         done.accept(result);
     }
 
@@ -122,24 +133,45 @@ final class SnapshotTask<T> implements SnapshotStore.Waiting {
     }
 
     @Override
-    public List<String> sideBySide(List<Callable<String>> tasks) {
-        Wait after = next;
-        List<String> results = new ArrayList<>();
-        for (int i = 0; i < tasks.size(); i++) {
-            next = new Wait(i + 1, 0);
-            try {
-                results.add(tasks.get(i).call());
-            } catch (Pending _) {
-                // The other tasks go on meanwhile.
-            } catch (Exception e) {
-                throw RunFailure.crash(process.toString(), e);
+    @SuppressWarnings("unchecked") // each run of the code makes the same call at the same place
+    public <R> List<HedgedCalls.Outcome<SnapshotCalls, R>> all(List<? extends SnapshotCalls> learners,
+            HedgedCalls.Call<SnapshotCalls, R> call, long graceNanos) throws InterruptedException {
+        Wait fork = next;
+        List<HedgedCalls.Outcome<SnapshotCalls, R>> outcomes =
+                (List<HedgedCalls.Outcome<SnapshotCalls, R>>) answers.get(fork);
+        if (outcomes == null) {
+            long tookNanos = process.nowNanos() - forkNanos.computeIfAbsent(fork, _ -> process.nowNanos());
+            outcomes = new ArrayList<>();
+            for (SnapshotCalls learner : learners) {
+                next = new Wait(new Branch(fork, outcomes.size()), 0);
+                outcomes.add(outcomeAt(learner, call));
             }
+            List<SnapshotCalls> late =
+                    outcomes.stream().filter(HedgedCalls.Late.class::isInstance).map(one -> one.node()).toList();
+            if (!late.isEmpty()) {
+                if (graceNanos == Long.MAX_VALUE
+                        || outcomes.stream().noneMatch(HedgedCalls.Answered.class::isInstance)) {
+                    throw new Pending();
+                }
+                next = new Wait(new Branch(fork, learners.size()), 0);
+                sleep(TimeUnit.NANOSECONDS.toMillis(graceNanos + 2 * tookNanos));
+                late.forEach(learner -> unanswering.accept(((SnapshotTask<?>.CalledLearner) learner).id));
+            }
+            answers.put(fork, outcomes);
         }
-        if (results.size() < tasks.size()) {
-            throw new Pending();
+        next = new Wait(fork.branch, fork.step + 1);
+        return outcomes;
+    }
+
+    private static <R> HedgedCalls.Outcome<SnapshotCalls, R> outcomeAt(SnapshotCalls learner,
+            HedgedCalls.Call<SnapshotCalls, R> call) throws InterruptedException {
+        try {
+            return new HedgedCalls.Answered<>(learner, call.at(learner));
+        } catch (IOException e) {
+            return new HedgedCalls.Failed<>(learner, e);
+        } catch (Pending _) {
+            return new HedgedCalls.Late<>(learner);
         }
-        next = after;
-        return results;
     }
 
     /** The counterpart of {@link HttpLearner}. */
