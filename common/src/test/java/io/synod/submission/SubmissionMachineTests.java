@@ -54,14 +54,13 @@ class SubmissionMachineTests {
     private static final AppendOutcome CHANGED =
             new AppendOutcome.Conflicting(LOG, List.of(new Conflict(false, "s", READ, LATER)));
 
-    private static class FakeLearner implements StreamCalls {
+    private static final class FakeLearner implements StreamCalls {
         private int level = Levels.LINKS;
         private boolean isSilent;
         private Kind kind = Kind.UNCHANGED;
         private Place consumer = Place.NOWHERE;
         private int consumerCount;
         private int levelsAsked;
-        private String name = "learner 0";
         private long next = Long.MAX_VALUE;
 
         @Override
@@ -91,13 +90,11 @@ class SubmissionMachineTests {
 
         @Override
         public String toString() {
-            return name;
+            return "learner 0";
         }
     }
 
-    private static final class OwnLearner extends FakeLearner implements StreamCalls.InThisProcess {}
-
-    private final FakeLearner learner = new OwnLearner();
+    private final FakeLearner learner = new FakeLearner();
     private final List<FakeLearner> learners = new ArrayList<>(List.of(learner));
     private final Client client = new Client(
             ClientSettings.of(new ClusterLayout(1, 1, 1, false), Quorums.majority(1)), new SplittableRandom(1));
@@ -416,77 +413,6 @@ class SubmissionMachineTests {
         assertThat(submit(null, CONFLICT, DECIDED)).isEqualTo(HELD);
         other.isSilent = true;
         isImpossible(submit(null, CONFLICT), Obstacle.GONE, "retained only from 9:1");
-    }
-
-    /** Adds a learner in another process. */
-    private FakeLearner addDistantLearner() {
-        FakeLearner distant = new FakeLearner();
-        distant.name = "learner 1";
-        learners.addFirst(distant);
-        return distant;
-    }
-
-    private List<SubmissionEffect> check() {
-        machine.check("a", LOG, append(null).append(), nowNanos);
-        return effects();
-    }
-
-    private List<SubmissionEffect> answer(SubmissionEffect question) {
-        machine.onAnswer(((Ask) question).number(), StreamCalls.ask((Ask) question), nowNanos);
-        return effects();
-    }
-
-    private List<SubmissionEffect> remind(SubmissionEffect reminder) {
-        nowNanos += ((Remind) reminder).afterNanos();
-        machine.onReminder(((Remind) reminder).number(), nowNanos);
-        return effects();
-    }
-
-    private static StreamCalls askedBy(List<SubmissionEffect> effects) {
-        return ((Ask) effects.getFirst()).learner();
-    }
-
-    @Test
-    void theOwnLearnerIsAskedFirstAndAloneWhileItAnswers() {
-        var _ = addDistantLearner();
-        for (int i = 0; i < 20; i++) {
-            List<SubmissionEffect> asked = check();
-            assertThat(askedBy(asked)).isSameAs(learner);
-            assertThat(answer(asked.getFirst())).singleElement().isInstanceOf(Answered.class);
-            assertThat(remind(asked.getLast())).isEmpty();
-        }
-    }
-
-    @Test
-    void aLearnerThatHangsIsOvertakenAndThenAskedLastUntilItsQuestionEnds() {
-        FakeLearner distant = addDistantLearner();
-        List<SubmissionEffect> hung = check();
-        List<SubmissionEffect> second = remind(hung.getLast());
-        assertThat(nowNanos).isEqualTo(Hedging.WAIT_NANOS_MIN);
-        assertThat(askedBy(second)).isSameAs(distant);
-        assertThat(answer(second.getFirst())).singleElement().isInstanceOf(Answered.class);
-        assertThat(askedBy(check())).isSameAs(distant);
-        assertThat(answer(hung.getFirst())).isEmpty();
-        assertThat(askedBy(check())).isSameAs(learner);
-    }
-
-    @Test
-    void aSlowLearnerStillCountsWhenTheOtherFailsAndTheNextWaitIsLonger() {
-        addDistantLearner().isSilent = true;
-        List<SubmissionEffect> slow = check();
-        assertThat(answer(remind(slow.getLast()).getFirst())).isEmpty();
-        assertThat(answer(slow.getFirst())).singleElement().asString().contains("Found");
-        assertThat(((Remind) check().getLast()).afterNanos()).isEqualTo(2 * Hedging.WAIT_NANOS_MIN);
-    }
-
-    @Test
-    void t12ALearnerThatHangsDelaysTheConfirmationByASecond() {
-        var _ = addDistantLearner();
-        machine.clear("a", null, nowNanos);
-        List<SubmissionEffect> asked = effects();
-        assertThat(remind(answer(asked.getLast()).getFirst())).containsExactly(new Cleared("a", LogId.UNKNOWN));
-        assertThat(nowNanos).isEqualTo(LearnerQuestions.OBJECTIONS_NANOS);
-        assertThat(answer(asked.getFirst())).isEmpty();
     }
 
     @Test

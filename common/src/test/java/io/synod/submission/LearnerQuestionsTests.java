@@ -1,0 +1,118 @@
+package io.synod.submission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Place;
+import io.synod.submission.SubmissionEffect.Ask;
+import io.synod.submission.SubmissionEffect.Remind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** Which learner is asked when. The tests give the answers and the reminders themselves. */
+class LearnerQuestionsTests {
+
+    private static final LogId LOG = new LogId(7);
+    private static final AtomicAppend MOVE = AtomicAppend.of(false, List.of(),
+            List.of(new AtomicAppend.Move("c", Place.NOWHERE, Place.NOWHERE)), List.of());
+
+    private static class Learner implements StreamCalls {
+        @Override
+        public int streamLevel() {
+            return Levels.LINKS;
+        }
+
+        @Override
+        public AppendFindings check(LogId log, AtomicAppend append) {
+            return new AppendFindings(LOG, List.of(), List.of(Place.NOWHERE), 0);
+        }
+
+        @Override
+        public String toString() {
+            return getClass().getSimpleName();
+        }
+    }
+
+    private static final class OwnLearner extends Learner implements StreamCalls.InThisProcess {}
+
+    private final Learner own = new OwnLearner();
+    private final Learner distant = new Learner();
+    private final List<SubmissionEffect> effects = new ArrayList<>();
+    private final List<Object> results = new ArrayList<>();
+    private long nowNanos;
+    private final LearnerQuestions questions = new LearnerQuestions(() -> List.of(distant, own),
+            new SplittableRandom(2), new SubmissionRules(), () -> nowNanos, effects::add);
+
+    private List<SubmissionEffect> after(Runnable input) {
+        effects.clear();
+        input.run();
+        return List.copyOf(effects);
+    }
+
+    private List<SubmissionEffect> check() {
+        return after(() -> questions.check(LOG, MOVE, results::add));
+    }
+
+    private List<SubmissionEffect> answer(SubmissionEffect question) {
+        return after(() -> questions.onAnswer(((Ask) question).number(), StreamCalls.ask((Ask) question)));
+    }
+
+    private List<SubmissionEffect> remind(SubmissionEffect reminder) {
+        nowNanos += ((Remind) reminder).afterNanos();
+        return after(() -> questions.onReminder(((Remind) reminder).number()));
+    }
+
+    private static StreamCalls askedBy(List<SubmissionEffect> effects) {
+        return ((Ask) effects.getFirst()).learner();
+    }
+
+    @Test
+    void theOwnLearnerIsAskedFirstAndAloneWhileItAnswers() {
+        for (int i = 0; i < 20; i++) {
+            List<SubmissionEffect> asked = check();
+            assertThat(askedBy(asked)).isSameAs(own);
+            assertThat(answer(asked.getFirst())).isEmpty();
+            assertThat(remind(asked.getLast())).isEmpty();
+        }
+        assertThat(results).hasSize(20).hasOnlyElementsOfType(LearnerAnswer.Found.class);
+    }
+
+    @Test
+    void aLearnerThatHangsIsOvertakenAndThenAskedLastUntilItsQuestionEnds() {
+        List<SubmissionEffect> hung = check();
+        List<SubmissionEffect> second = remind(hung.getLast());
+        assertThat(nowNanos).isEqualTo(Hedging.WAIT_NANOS_MIN);
+        assertThat(askedBy(second)).isSameAs(distant);
+        assertThat(answer(second.getFirst())).isEmpty();
+        assertThat(askedBy(check())).isSameAs(distant);
+        assertThat(answer(hung.getFirst())).isEmpty();
+        assertThat(askedBy(check())).isSameAs(own);
+        assertThat(results).singleElement().isInstanceOf(LearnerAnswer.Found.class);
+    }
+
+    @Test
+    void aSlowLearnerStillCountsWhenTheOtherFailsAndTheNextWaitIsLonger() {
+        List<SubmissionEffect> slow = check();
+        questions.onAnswer(((Ask) remind(slow.getLast()).getFirst()).number(), new LearnerAnswer.Silent("down"));
+        assertThat(answer(slow.getFirst())).isEmpty();
+        assertThat(results).singleElement().isInstanceOf(LearnerAnswer.Found.class);
+        assertThat(((Remind) check().getLast()).afterNanos()).isEqualTo(2 * Hedging.WAIT_NANOS_MIN);
+    }
+
+    @Test
+    void t12ALearnerThatHangsDelaysTheConfirmationByASecond() {
+        List<SubmissionEffect> asked = after(() -> questions.confirmStreams(() -> results.add("yes"), results::add));
+        List<SubmissionEffect> waiting = answer(asked.getLast());
+        assertThat(results).isEmpty();
+        assertThat(remind(waiting.getFirst())).isEmpty();
+        assertThat(nowNanos).isEqualTo(LearnerQuestions.OBJECTIONS_NANOS);
+        assertThat(results).containsExactly("yes");
+        assertThat(answer(asked.getFirst())).isEmpty();
+        assertThat(results).hasSize(1);
+    }
+}
