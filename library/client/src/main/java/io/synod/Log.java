@@ -100,7 +100,8 @@ public final class Log<T> {
      *
      * <p>A condition names a position that you read earlier. Restoring the log from a backup can make that position
      * invalid, so the call may wait while a learner checks the position. The check is skipped if this connection has
-     * completed an atomic append to the same log in the last two seconds, because a restore takes longer than that.
+     * completed an atomic append to the same log in the last two seconds, because a restore takes longer than that. A
+     * position that this connection has not seen the log reach is always checked.
      *
      * <p>The cluster checks conditions against a table that holds only recently written streams. If a stream has
      * dropped out of that table, a condition with an old position may be refused although the stream is unchanged. The
@@ -110,8 +111,9 @@ public final class Log<T> {
      * @return a future of the position of the first value; the other values follow in the same
      *     {@linkplain Position#instance instance}. For an append without values, the future has the position that a
      *     first value would have had. The future fails with a {@link ConflictException} if a condition does not hold,
-     *     and with a {@link LogGoneException} if a position is no longer retained or belongs to a different log. The
-     *     future can also fail in the ways that {@link #append(Object)} describes
+     *     and with a {@link LogGoneException} if a position is no longer retained or belongs to a different log. It
+     *     fails with a plain {@link SynodException} if a position lies beyond the end of the log. The future can also
+     *     fail in the ways that {@link #append(Object)} describes
      * @throws IllegalArgumentException if the append exceeds a limit, which the message names
      */
     public CompletableFuture<Position> append(Append<? extends T> append) {

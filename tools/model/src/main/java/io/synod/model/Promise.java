@@ -15,7 +15,7 @@ public enum Promise {
     ONCE,
     /** A write lies behind everything that was known when it began, and behind the earlier writes of its session. */
     ORDER,
-    /** The conditions of a write hold at its place and name no place of another log, and a conflict has a cause. */
+    /** The conditions of a write hold at its place and name only places that its log has. A conflict has a cause. */
     CONDITION,
     /** A read returns exactly the selected values of its range, in order. */
     COMPLETE_READ,

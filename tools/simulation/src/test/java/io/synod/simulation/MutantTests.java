@@ -40,8 +40,8 @@ class MutantTests {
             Map.entry("forgets the floor of a snapshot", 10),
             Map.entry("takes over what it likes", 6),
             Map.entry("goes below the smaller quorum after a change", 55),
-            Map.entry("lets an append reach another log", 12),
-            Map.entry("trusts positions of another log", 26),
+            Map.entry("lets an append reach another log", 44),
+            Map.entry("trusts positions of another log", 4),
             Map.entry("invents a stored position", 3),
             Map.entry("submits an unknown append again", 10));
 
