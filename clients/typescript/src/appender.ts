@@ -12,7 +12,8 @@ const BATCH_CHARS_MAX = 256 << 10;
 const SINGLES_UNDER_WAY_MAX = 128;
 /** What a waiting call takes besides its JSON. */
 const CALL_BYTES = 256;
-const READY_BYTES = 4 << 20;
+/** A few batches. More waiting calls would outlive young collections, which costs half as much CPU again. */
+const READY_BYTES = 1 << 20;
 const WAITING_BYTES_MAX = 64 << 20;
 
 interface Call {

@@ -75,7 +75,7 @@ export class Log<T> {
   }
 
   /**
-   * Resolves once less than 4 MiB of appends wait for their outcomes. A writer that does not await its appends awaits
+   * Resolves once less than 1 MiB of appends wait for their outcomes. A writer that does not await its appends awaits
    * this instead. From 64 MiB on, further appends fail with a `NotSubmittedError`.
    */
   ready(): Promise<void> {
