@@ -62,14 +62,14 @@ final class ApiDescription {
         JsonNode types = answer.path(isLines ? "x-lines" : "content");
         assertThat(types.propertyNames()).as("the media types of %s", what).contains(type);
         JsonNode schema = types.path(type).path("schema");
-        if (type.equals("application/problem+json")) {
-            assertThat(types.path(type).path("x-types")).as("the types of the problems of %s", what)
-                    .contains(JSON.readTree(body).path("type"));
-        }
         if (isLines) {
             body.lines().filter(line -> !line.isEmpty()).forEach(line -> requireValid(what, schema, line));
         } else if (type.endsWith("json")) {
             requireValid(what, schema, body);
+        }
+        if (type.equals("application/problem+json")) {
+            assertThat(types.path(type).path("x-types")).as("the types of the problems of %s", what)
+                    .contains(JSON.readTree(body).path("type"));
         }
     }
 

@@ -36,6 +36,7 @@ class ApiDescriptionTests {
             201 | application/json | {"instance":1,"other":1}  | property 'other' is not defined
             409 | application/problem+json | {"title":"t","status":409,"conflicts":[{"stream":"s"}]} | required \
             property 'actual'
+            409 | application/problem+json | {"type":"urn:synod:problem:gone","title":"t","status":409} | types of the
             """)
     void anAnswerThatDiffersIsFound(int status, String type, String body, String words) {
         assertThatThrownBy(() -> api.requireAnswer("POST /api/appends", status, type, body))
