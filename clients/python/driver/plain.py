@@ -1,0 +1,98 @@
+"""Lets Synod's system tests and its torture use the plain API, as clients/DRIVERS.md describes."""
+
+import threading
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+import wire
+from wire import Request
+
+import synod
+
+Work = Callable[[], object]
+
+
+def append(log: synod.Log[Any], request: Request) -> list[dict[str, object]]:
+    def begin(one: Request) -> synod.Receipt | Exception:
+        try:
+            return log.submit(*wire.values_of(one), if_unchanged=wire.conditions_of(one), key=one["key"])
+        except Exception as error:
+            return error
+
+    def outcome(begun: synod.Receipt | Exception) -> dict[str, object]:
+        try:
+            return wire.error_json(begun) if isinstance(begun, Exception) else {"position": str(begun.result())}
+        except Exception as error:
+            return wire.error_json(error)
+
+    receipts = [begin(one) for one in request["appends"]]
+    return [outcome(receipt) for receipt in receipts]
+
+
+def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
+    """Returns what makes a call, and what cancels it."""
+
+    def give(entry: synod.Entry[Any]) -> None:
+        wire.tell(request, event=wire.entry_json(entry))
+
+    match request["call"]:
+        case "append":
+            return partial(append, log, request), None
+        case "position":
+            return lambda: str(log.stream().read("latest").next), None
+        case "read":
+            return lambda: wire.history_json(log.stream(*request["streams"]).read(wire.start_of(request))), None
+        case "count":
+            return lambda: str(log.stream(request["stream"]).update(wire.count)), None
+        case "follow":
+            follower: synod.Follower[Any] = log.stream(*request["streams"]).follow(
+                wire.start_of(request), on_current=lambda: wire.tell(request, event={"current": str(follower.next)})
+            )
+
+            def follow() -> None:
+                for entry in follower:
+                    give(entry)
+
+            return follow, follower.close
+        case "forEach":
+            consumer = log.consumer(request["consumer"], request["stream"])
+            return partial(consumer.for_each, give), consumer.close
+        case "process":
+            consumer = log.consumer(request["consumer"], request["stream"])
+            return partial(consumer.process, partial(wire.copy, request)), consumer.close
+    raise ValueError(f"there is no call {request['call']}")
+
+
+def main() -> None:
+    logs: dict[object, synod.Log[Any]] = {}
+    cancels: dict[int, Work | None] = {}
+
+    def answer(request: Request, work: Work) -> None:
+        try:
+            wire.tell(request, result=work())
+        except Exception as error:
+            wire.tell(request, **wire.error_json(error))
+        del cancels[request["id"]]
+
+    while request := wire.receive():
+        if request["call"] == "cancel":
+            if cancel := cancels.get(request["id"]):
+                cancel()
+            continue
+        try:
+            client = wire.client_of(request)
+            if client not in logs:
+                logs[client] = synod.connect(request["url"], **wire.options_of(request))
+            work, cancels[request["id"]] = prepare(logs[client], request)
+        except Exception as error:
+            wire.tell(request, **wire.error_json(error))
+            continue
+        threading.Thread(target=answer, args=(request, work)).start()
+    # Closing a log must end its followers and consumers, or their threads keep the process alive.
+    for log in logs.values():
+        log.close()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,72 @@
+"""What the two drivers share: the lines that clients/DRIVERS.md describes."""
+
+import base64
+import json
+import sys
+import threading
+from typing import Any
+
+import synod
+
+Request = dict[str, Any]
+
+_CODECS: dict[str, synod.Codec[Any]] = {
+    "json": synod.JSON,
+    "text": synod.TEXT,
+    "bytes": synod.Codec(base64.b64decode, lambda data: base64.b64encode(data).decode()),
+}
+_output = threading.Lock()
+
+
+def receive() -> Request | None:
+    """Waits for the next request, and returns `None` at the end of the input."""
+    line = sys.stdin.buffer.readline()
+    return json.loads(line) if line else None
+
+
+def tell(request: Request, **members: object) -> None:
+    line = json.dumps({"id": request["id"], **members})
+    with _output:
+        print(line, flush=True)
+
+
+def client_of(request: Request) -> tuple[str, int, str]:
+    """Returns what tells the client objects apart."""
+    return request["url"], request["timeoutMillis"], request["codec"]
+
+
+def options_of(request: Request) -> dict[str, Any]:
+    return {"codec": _CODECS[request["codec"]], "timeout": request["timeoutMillis"] / 1000}
+
+
+def start_of(request: Request) -> synod.Position | None:
+    return None if request["from"] is None else synod.Position.parse(request["from"])
+
+
+def values_of(append: Request) -> list[synod.Value[Any]]:
+    return [synod.Value(value["value"], value["streams"], value["headers"]) for value in append["values"]]
+
+
+def conditions_of(append: Request) -> dict[str, synod.Position]:
+    return {stream: synod.Position.parse(since) for stream, since in append["unchanged"].items()}
+
+
+def count(history: synod.History[Any]) -> synod.Append[Any]:
+    return synod.Append(str(len(history.values)))
+
+
+def copy(request: Request, entry: synod.Entry[Any]) -> synod.Append[Any]:
+    return synod.Append(entry.value, streams=request["to"])
+
+
+def entry_json(entry: synod.Entry[Any]) -> dict[str, object]:
+    return {"position": str(entry.position), "value": entry.value, "streams": entry.streams, "headers": entry.headers}
+
+
+def history_json(history: synod.History[Any]) -> dict[str, object]:
+    return {"entries": [entry_json(entry) for entry in history.entries], "next": str(history.next)}
+
+
+def error_json(error: Exception) -> dict[str, object]:
+    name = type(error).__name__.removesuffix("Error") if isinstance(error, synod.SynodError) else "Untyped"
+    return {"error": name, "message": repr(error)}

@@ -1,0 +1,81 @@
+"""Lets Synod's system tests and its torture use the API for asyncio, as clients/DRIVERS.md describes."""
+
+import asyncio
+from functools import partial
+from typing import Any
+
+import wire
+from wire import Request
+
+import synod
+from synod import aio
+
+logs: dict[object, aio.Log[Any]] = {}
+cancellable: dict[int, aio.Follower[Any] | aio.Consumer[Any]] = {}
+
+
+async def append(log: aio.Log[Any], one: Request) -> dict[str, object]:
+    try:
+        position = await log.append(*wire.values_of(one), if_unchanged=wire.conditions_of(one), key=one["key"])
+    except Exception as error:
+        return wire.error_json(error)
+    return {"position": str(position)}
+
+
+async def make(request: Request) -> object:
+    def give(entry: synod.Entry[Any]) -> None:
+        wire.tell(request, event=wire.entry_json(entry))
+
+    client = wire.client_of(request)
+    if client not in logs:
+        logs[client] = aio.connect(request["url"], **wire.options_of(request))
+    log = logs[client]
+    match request["call"]:
+        case "append":
+            return await asyncio.gather(*(append(log, one) for one in request["appends"]))
+        case "position":
+            return str((await log.stream().read("latest")).next)
+        case "read":
+            return wire.history_json(await log.stream(*request["streams"]).read(wire.start_of(request)))
+        case "count":
+            return str(await log.stream(request["stream"]).update(wire.count))
+        case "follow":
+            follower: aio.Follower[Any] = log.stream(*request["streams"]).follow(
+                wire.start_of(request), on_current=lambda: wire.tell(request, event={"current": str(follower.next)})
+            )
+            cancellable[request["id"]] = follower
+            async for entry in follower:
+                give(entry)
+        case "forEach":
+            cancellable[request["id"]] = consumer = log.consumer(request["consumer"], request["stream"])
+            await consumer.for_each(give)
+        case "process":
+            cancellable[request["id"]] = consumer = log.consumer(request["consumer"], request["stream"])
+            await consumer.process(partial(wire.copy, request))
+        case unknown:
+            raise ValueError(f"there is no call {unknown}")
+    return None
+
+
+async def answer(request: Request) -> None:
+    try:
+        wire.tell(request, result=await make(request))
+    except Exception as error:
+        wire.tell(request, **wire.error_json(error))
+    cancellable.pop(request["id"], None)
+
+
+async def main() -> None:
+    async with asyncio.TaskGroup() as calls:
+        while request := await asyncio.to_thread(wire.receive):
+            if request["call"] != "cancel":
+                calls.create_task(answer(request))
+            elif request["id"] in cancellable:
+                cancellable[request["id"]].close()
+        # Closing a log must end its followers and consumers, or the group waits for ever.
+        for log in logs.values():
+            await log.close()
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

@@ -1,0 +1,102 @@
+// Lets Synod's system tests and its torture use the client, as clients/DRIVERS.md describes.
+import { createInterface } from 'node:readline';
+import { type Codec, connect, type Entry, json, labeled, type Log, Position, SynodError, text } from '../src/node.js';
+
+interface Append {
+  values: { value: unknown; streams: string[]; headers: Record<string, string> }[];
+  unchanged: Record<string, string>;
+  key: string | null;
+}
+
+type Request = { id: number; url: string; timeoutMillis: number; codec: keyof typeof codecs } & (
+  | { call: 'append'; appends: Append[] }
+  | { call: 'position' }
+  | { call: 'read' | 'follow'; streams: string[]; from: string | null }
+  | { call: 'count'; stream: string }
+  | { call: 'forEach'; consumer: string; stream: string }
+  | { call: 'process'; consumer: string; stream: string; to: string }
+);
+
+const base64: Codec<string> = {
+  encode: (value) => Buffer.from(value, 'base64'),
+  decode: (data) => Buffer.from(data).toString('base64'),
+};
+const codecs = { json, text, bytes: base64 };
+const logs = new Map<string, Promise<Log<unknown>>>();
+const cancels = new Map<number, AbortController>();
+
+function tell(id: number, members: object): void {
+  console.log(JSON.stringify({ id, ...members }));
+}
+
+function errorJson(error: unknown): object {
+  return error instanceof SynodError
+    ? { error: error.name.replace(/Error$/, ''), message: error.message }
+    : { error: 'Untyped', message: error instanceof Error ? error.stack : String(error) };
+}
+
+function entryJson({ position, value, streams, headers }: Entry<unknown>): object {
+  return { position, value, streams, headers };
+}
+
+function logOf({ url, timeoutMillis, codec }: Request): Promise<Log<unknown>> {
+  const name = `${url} ${timeoutMillis} ${codec}`;
+  let log = logs.get(name);
+  if (log === undefined) {
+    log = connect(url, { codec: codecs[codec], timeout: timeoutMillis });
+    logs.set(name, log);
+    log.catch(() => logs.delete(name));
+  }
+  return log;
+}
+
+function append(log: Log<unknown>, { values, unchanged, key }: Append): Promise<object> {
+  const ifUnchanged = Object.entries(unchanged)
+    .map(([stream, since]) => ({ streams: [stream], next: Position.parse(since) }));
+  return log.appendAll(values.map(({ value, ...labels }) => labeled(value, labels)),
+    { ifUnchanged, key: key ?? undefined }).then((position) => ({ position }), errorJson);
+}
+
+async function make(request: Request, signal: AbortSignal): Promise<unknown> {
+  const log = await logOf(request);
+  const from = 'from' in request && request.from !== null ? Position.parse(request.from) : undefined;
+  const give = (entry: Entry<unknown>) => tell(request.id, { event: entryJson(entry) });
+  switch (request.call) {
+    case 'append':
+      return Promise.all(request.appends.map((each) => append(log, each)));
+    case 'position':
+      return (await log.stream().read({ from: 'latest' })).next;
+    case 'read': {
+      const { entries, next } = await log.stream(...request.streams).read({ from });
+      return { entries: entries.map(entryJson), next };
+    }
+    case 'count':
+      return log.stream(request.stream).update(({ values }) => [String(values.length)]);
+    case 'follow': {
+      const onCurrent = () => tell(request.id, { event: { current: follower.next } });
+      const follower = log.stream(...request.streams).follow({ from, signal, onCurrent });
+      for await (const entry of follower) give(entry);
+      return null;
+    }
+    case 'forEach':
+      return log.consumer(request.consumer, [request.stream]).forEach(give, { signal });
+    case 'process':
+      return log.consumer(request.consumer, [request.stream])
+        .process(({ value }) => ({ values: [value], streams: [request.to] }), { signal });
+  }
+}
+
+async function answer(request: Request): Promise<void> {
+  const cancel = new AbortController();
+  cancels.set(request.id, cancel);
+  tell(request.id, await make(request, cancel.signal).then((result) => ({ result: result ?? null }), errorJson));
+  cancels.delete(request.id);
+}
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const request = JSON.parse(line) as Request | { call: 'cancel'; id: number };
+  if (request.call === 'cancel') cancels.get(request.id)?.abort();
+  else void answer(request);
+}
+// The process ends by itself, unless a closed log leaves a socket or a timer behind.
+for (const log of logs.values()) await log.then((open) => open.close(), () => undefined);
