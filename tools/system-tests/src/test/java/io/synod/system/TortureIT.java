@@ -2,6 +2,7 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.torture.client.Client;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -29,18 +30,18 @@ class TortureIT {
     /** Replicas are the shape with the fewest processes that has all doors. */
     @Test
     @Tag(Tags.MAIN_PATH)
-    void nothingIsLostOrDoubledWithASeedThatIsAlwaysTheSame() {
+    void nothingIsLostOrDoubledWithASeedThatIsAlwaysTheSame() throws Exception {
         torture(new Synod(directory), "replicas", "0.25", SHORT_SEED);
     }
 
     /** The seed is in the build's output. */
     @ParameterizedTest
     @ValueSource(strings = {"roles", "replicas", "embedded"})
-    void norWithASeedOfThisRunAlone(String shape) {
+    void norWithASeedOfThisRunAlone(String shape) throws Exception {
         torture(Synod.asShipped(directory, Map.of()), shape, "1.5", ThreadLocalRandom.current().nextInt(SEEDS));
     }
 
-    private static void torture(Synod synod, String shape, String minutes, int seed) {
+    private static void torture(Synod synod, String shape, String minutes, int seed) throws Exception {
         System.err.println("TortureIT: " + shape + ", seed " + seed);
 
         Synod.Result result =
@@ -49,5 +50,10 @@ class TortureIT {
         assertThat(result.exit()).as("seed %s: %s%s", seed, result.out(), result.err()).isZero();
         assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("faults +[1-9]")
                 .containsPattern("lock +[1-9]");
+        for (Client client : Client.values()) {
+            boolean takesPart = !shape.equals("embedded") && client.obstacle(Synod.root()) == null;
+            assertThat(result.out()).containsPattern(
+                    takesPart ? client + " writes +[1-9][0-9,]* acknowledged" : client + " client is left out");
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.synod.cli.load.DeliveryStats;
 import io.synod.cli.load.SoakLog;
 import io.synod.model.History;
 import io.synod.model.Violation;
+import io.synod.torture.client.Driver;
 import io.synod.torture.cluster.Entrances;
 import io.synod.torture.door.Doors;
 import io.synod.torture.door.Stage;
@@ -58,10 +59,10 @@ final class Torture {
     }
 
     /** Runs until the nemesis is done or something is wrong, and adds to the findings. */
-    void run(Nemesis nemesis) throws InterruptedException {
+    void run(Nemesis nemesis, List<Driver> drivers) throws InterruptedException {
         try (Doors doors = new Doors(new Stage(entrances, history, new Referee(nemesis), deliveries))) {
             try {
-                doors.open();
+                doors.open(drivers);
                 await(doors::idle, "before the first fault, these doors get nothing done");
                 if (findings.isEmpty()) {
                     line("every door works");

@@ -116,8 +116,10 @@ public final class TortureCommand implements Callable<Integer> {
             print(faults, means, out);
             running.startAll(READY_SECONDS_MAX);
             Torture torture = new Torture(hosts, history, findings, out, soak);
-            try (ScheduledNemesis nemesis = new ScheduledNemesis(hosts, means, faults, millis, history, findings)) {
-                torture.run(nemesis);
+            try (ClientDrivers drivers = ClientDrivers.start(shape, cluster.directory().resolve("log"), out);
+                    ScheduledNemesis nemesis = new ScheduledNemesis(hosts, means, faults, millis, history, findings)) {
+                torture.run(nemesis, drivers.running());
+                drivers.complaints().forEach(findings::crash);
                 summary.addAll(nemesis.summary());
             }
             summary.addAll(torture.summary());

@@ -28,11 +28,11 @@ final class Subscriptions implements AutoCloseable {
         this.log = log;
     }
 
-    /** Works as {@link Application#follow} says. */
-    Application.Page follow(Selection selection, Mark from) throws InterruptedException {
+    /** Works as {@link LogCalls#follow} says. */
+    LogCalls.Page follow(Selection selection, Mark from) throws InterruptedException {
         LogReader<String> reader = readerAt(selection, from);
         try {
-            List<Application.Item> items = new ArrayList<>();
+            List<LogCalls.Item> items = new ArrayList<>();
             StreamEntry<String> entry = reader.pollEntry(FIRST_VALUE_MAX);
             while (entry != null) {
                 items.add(LocalApplication.itemOf(entry));
@@ -44,7 +44,7 @@ final class Subscriptions implements AutoCloseable {
             if (other != null) {
                 other.reader.close();
             }
-            return new Application.Page(items, next);
+            return new LogCalls.Page(items, next);
         } catch (RuntimeException | InterruptedException e) {
             reader.close();
             throw e;

@@ -3,6 +3,7 @@ package io.synod.torture.door;
 import io.synod.Synod;
 import io.synod.model.Selection;
 import io.synod.torture.application.LocalApplication;
+import io.synod.torture.client.Driver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +36,12 @@ public final class Doors implements AutoCloseable {
         this.wholeLog = new WholeLogDoor(wholeReader);
     }
 
-    /** Opens all doors. */
-    public void open() {
+    /**
+     * Opens all doors.
+     *
+     * @param drivers run the clients for other languages, and stay open
+     */
+    public void open(List<Driver> drivers) {
         threads.add(new DoorThread(wholeReader, wholeLog));
         addReaders();
         if (!stage.entrances.writers().isEmpty()) {
@@ -52,6 +57,7 @@ public final class Doors implements AutoCloseable {
         for (int i = 0; i < members; i++) {
             addApplication("member", i, Host.inMember(stage.entrances, i));
         }
+        drivers.forEach(this::addClient);
         start();
     }
 
@@ -85,11 +91,8 @@ public final class Doors implements AutoCloseable {
     private void addApplication(String kind, int index, Host host) {
         int turn = applications++;
         String name = kind + "-" + index;
-        add(kind + " writes", name, user -> new WriteDoor(user, new LibraryWrites(host)));
-        add(kind + " reads", name + "-read",
-                user -> new ReadDoor(user, selection(turn, turn), 1_000, new LibraryReads(user, host, false)));
-        add(kind + " follows", name + "-follow",
-                user -> new ReadDoor(user, selection(turn + 1, turn), 300, new LibraryReads(user, host, true)));
+        add(kind + " writes", name, user -> new WriteDoor(user, new LibraryWrites(host, true)));
+        addLibraryReaders(kind, name, turn, host);
         if (turn < CONSUMER_READERS) {
             add(kind + " consumer", name + "-consumer",
                     user -> new ConsumerDoor(user, host, consumerGeneration, consumerReaders));
@@ -97,6 +100,20 @@ public final class Doors implements AutoCloseable {
         boolean restarts = turn % 2 == 1;
         add(kind + " register", name + "-register", user -> new RegisterDoor(user, host, new Restarts(restarts)));
         add(kind + " lock", name + "-lock", user -> new LockDoor(user, host, new Restarts(restarts), askLastHolder));
+    }
+
+    private void addClient(Driver driver) {
+        String name = driver.toString();
+        ClientCalls calls = new ClientCalls(driver, stage.entrances);
+        add(name + " writes", name, user -> new WriteDoor(user, new LibraryWrites(() -> calls, false)));
+        addLibraryReaders(name, name, applications++, () -> calls);
+    }
+
+    private void addLibraryReaders(String kind, String name, int turn, LogHost host) {
+        add(kind + " reads", name + "-read",
+                user -> new ReadDoor(user, selection(turn, turn), 1_000, new LibraryReads(user, host, false)));
+        add(kind + " follows", name + "-follow",
+                user -> new ReadDoor(user, selection(turn + 1, turn), 300, new LibraryReads(user, host, true)));
     }
 
     private void add(String kind, String name, Function<User, Door> door) {

@@ -9,9 +9,9 @@ import java.util.List;
 
 /** Finds the application that a door calls. The application of a member changes when the member is replaced. */
 @FunctionalInterface
-interface Host {
+interface Host extends LogHost {
 
-    /** @throws IOException if no application runs there at this time */
+    @Override
     Application application() throws IOException;
 
     /** Returns the host in an embedded member, by its index among the present members. */

@@ -2,7 +2,7 @@ package io.synod.torture.door;
 
 import io.synod.model.Read;
 import io.synod.model.Selection;
-import io.synod.torture.application.Application;
+import io.synod.torture.application.LogCalls;
 import io.synod.torture.application.Mark;
 import java.io.IOException;
 
@@ -11,7 +11,7 @@ import java.io.IOException;
  *
  * @param follows whether the reader subscribes; otherwise it makes linearizable reads
  */
-record LibraryReads(User user, Host host, boolean follows) implements ReadDoor.Way {
+record LibraryReads(User user, LogHost host, boolean follows) implements ReadDoor.Way {
 
     @Override
     public Mark end() throws IOException, InterruptedException {
@@ -34,7 +34,7 @@ record LibraryReads(User user, Host host, boolean follows) implements ReadDoor.W
         }
     }
 
-    private static void give(Cursor cursor, Application.Page page) {
+    private static void give(Cursor cursor, LogCalls.Page page) {
         page.items().forEach(item -> cursor.returned(item.at(), item.id()));
         cursor.reached(page.next());
     }

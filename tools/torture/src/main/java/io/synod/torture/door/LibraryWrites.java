@@ -7,8 +7,12 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes through a client library, which must keep the values of one thread in order. */
-record LibraryWrites(Host host) implements WriteDoor.Way {
+/**
+ * Writes through a client library, which must keep the values of one thread in order.
+ *
+ * @param ordersKeys whether the library also promises that order for values with keys
+ */
+record LibraryWrites(LogHost host, boolean ordersKeys) implements WriteDoor.Way {
 
     @Override
     public List<Write> draw(Writes writes, Beat beat, @Nullable Mark read) {
@@ -16,6 +20,9 @@ record LibraryWrites(Host host) implements WriteDoor.Way {
             return List.of(writes.append(beat, read));
         }
         List<Write> burst = writes.burst(beat);
+        if (beat.hasKeys() && !ordersKeys) {
+            return burst;
+        }
         String session = "the burst of " + burst.getFirst().values().getFirst().id();
         return burst.stream().map(write -> write.inTurn(session, Writes.numberOf(write))).toList();
     }
