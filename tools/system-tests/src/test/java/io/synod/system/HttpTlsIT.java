@@ -2,19 +2,10 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,16 +22,11 @@ class HttpTlsIT {
     @Test
     void aLearnerTakesTheLogOverFromAnotherAndCommandsReadItByTlsAndToken() throws Exception {
         Requirement.OPENSSL.orSkip(HttpTlsIT.class, Commands.exists("openssl"));
-        makeCertificates();
-        Guarded guarded = Guarded.make(directory, trust());
+        Certificates certificates = Certificates.make(directory);
+        Guarded guarded = Guarded.make(directory, certificates.trust());
         Map<String, String> environment = new HashMap<>(guarded.environment());
+        environment.putAll(certificates.environment());
         environment.putAll(Map.of(
-                "SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE", "file:" + directory.resolve("learner-0.pem"),
-                "SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY", "file:" + directory.resolve("learner-0.key"),
-                "SERVER_SSL_BUNDLE", "server",
-                "SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE", "file:" + directory.resolve("ca.pem"),
-                "PAXOS_SECURITY_HTTPBUNDLE", "cluster",
-                "SYNOD_CA_FILE", directory.resolve("ca.pem").toString(),
                 "PAXOS_QUORUM_TRIM", "1", "PAXOS_LEARNER_TRIMEVERY", "500",
                 "PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1"));
         try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--acceptors", "1",
@@ -71,30 +57,6 @@ class HttpTlsIT {
             assertThat(new Synod(directory, Map.of("SYNOD_TOKEN_FILE", guarded.tokenFile("reader").toString()))
                     .run(tail).exit()).as("without the authority nobody is trusted").isNotZero();
         }
-    }
-
-    /** Runs the first block of commands of the section on TLS, as it stands there. */
-    private void makeCertificates() throws IOException {
-        String text = Files.readString(Synod.root().resolve("docs/keys-and-tokens.md"));
-        String section = text.substring(text.indexOf("\n## TLS\n"));
-        int begin = section.indexOf("```sh\n") + "```sh\n".length();
-        Path script = Files.writeString(directory.resolve("make"), "set -e\ncd " + directory + "\n"
-                + section.substring(begin, section.indexOf("```", begin)));
-        Commands.Ended ended = Commands.run(Duration.ofSeconds(30), List.of("sh", script.toString()));
-        assertThat(ended.exit()).as(ended.output()).isZero();
-    }
-
-    private SSLContext trust() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        try (InputStream in = Files.newInputStream(directory.resolve("ca.pem"))) {
-            store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
     }
 
     private static long role(Guarded guarded, ProcessCluster cluster, String service, String role, String field) {

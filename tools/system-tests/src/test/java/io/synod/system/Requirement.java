@@ -23,6 +23,10 @@ enum Requirement {
     PYTHON("the command python3"),
     /** The commands {@code node} and {@code npm}, which installs pinned tools. */
     NPM("the commands node and npm"),
+    /** A Python with the packages that the Python client needs, and with those that build it. */
+    PYTHON_PACKAGES("git, and a Python with the packages that CONTRIBUTING.md names, as python3 or in SYNOD_PYTHON"),
+    /** Node and npm, and the TypeScript client compiled from its present sources. */
+    TYPESCRIPT("Node 20, and 'npm ci && npm run check' in clients/typescript since its last change"),
     /** The command {@code openssl}. */
     OPENSSL("the command openssl"),
     /** A JDK of the oldest version that applications may have. */
