@@ -459,7 +459,15 @@ class ClientScenariosIT {
     @Order(Order.DEFAULT + 6)
     void whatRetentionHasCutIsAnErrorAndNeverAShorterHistory() throws Exception {
         Map<Driver, Position> opened = new ConcurrentHashMap<>();
-        clients.each(driver -> opened.put(driver, connect(driver).append(Append.of("100", "account-" + driver))));
+        clients.each(driver -> {
+            String stream = "account-" + driver;
+            opened.put(driver, connect(driver).append(Append.of("100", stream)));
+            Call consumer = connect(driver).forEach(stream, stream);
+            try (consumer) {
+                replicas.awaitStored(stream, of(opened, driver));
+            }
+            consumer.result();
+        });
         Connection filler = connect(clients.drivers().getFirst());
         long last = filler.position().place().instance();
         List<Append> large = IntStream.range(0, 4).mapToObj(_ -> Append.of("x".repeat(900_000))).toList();
@@ -478,6 +486,7 @@ class ClientScenariosIT {
             assertRaises(LOG_GONE, () -> nextEvent(log.follow(List.of(stream), null)));
             assertRaises(LOG_GONE, () -> nextEvent(log.follow(List.of(stream), gone)));
             assertRaises(LOG_GONE, () -> log.count(stream).result());
+            assertRaises(LOG_GONE, () -> nextEvent(log.forEach(stream, stream)));
             assertThat(texts(log.read(List.of(stream), recent).entries())).containsExactly("30");
         });
     }

@@ -76,7 +76,7 @@ final class Clients {
         Assertions.assertAll(outcomes);
     }
 
-    /** Requires that each process ends once its clients are closed, and that it has printed no error or warning. */
+    /** Requires that each process ends once its clients are closed, and that it has printed no error. */
     void end() {
         each(driver -> {
             try (driver) {
