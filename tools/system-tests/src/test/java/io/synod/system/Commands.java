@@ -26,9 +26,14 @@ final class Commands {
 
     /** Runs a command in the root of the project to its end. */
     static Ended run(Duration timeMax, List<String> command) {
+        return run(Synod.root(), timeMax, command);
+    }
+
+    /** Runs a command in a folder to its end. */
+    static Ended run(Path folder, Duration timeMax, List<String> command) {
         try {
             Path output = Files.createTempFile("command", ".out");
-            Process process = new ProcessBuilder(command).directory(Synod.root().toFile()).redirectErrorStream(true)
+            Process process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
                     .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile()).start();
             if (!process.waitFor(timeMax.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();

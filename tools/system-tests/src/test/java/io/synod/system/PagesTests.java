@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The pages of the project lead somewhere: each link to a file, and to a heading in one. */
 class PagesTests {
@@ -49,8 +51,19 @@ class PagesTests {
                 .allSatisfy(row -> assertThat(LINK.matcher(row).results().count()).isBetween(1L, (long) BEGIN_IN_MAX));
     }
 
+    /** {@link ClientPackagesIT} runs the examples, so the manuals show programs that work. */
+    @ParameterizedTest
+    @CsvSource({"typescript, ts, bank.ts", "python, python, bank.py"})
+    void theManualOfAClientShowsItsWholeExample(String client, String language, String example) throws IOException {
+        Path folder = ROOT.resolve("clients").resolve(client);
+        assertThat(Files.readString(folder.resolve("README.md"))).contains(
+                "\n```" + language + "\n" + Files.readString(folder.resolve("examples").resolve(example)) + "```\n");
+    }
+
     private static List<Path> pages() throws IOException {
-        List<Path> pages = new ArrayList<>();
+        // A walk through the clients would also find the pages of installed packages.
+        List<Path> pages = new ArrayList<>(Stream.of("DRIVERS.md", "python/README.md", "typescript/README.md")
+                .map(ROOT.resolve("clients")::resolve).toList());
         for (String folder : List.of("docs", "deploy")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
                 files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
