@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +113,7 @@ class ReaderThreadTests {
     private static void pretendLongSilence(ReaderThread reader) throws ReflectiveOperationException {
         Object feed = field(reader, "feed").get(reader);
         Object connection = field(feed, "connection").get(feed);
-        ((AtomicInteger) field(connection, "unansweredPings").get(connection)).set(1_000);
+        field(connection, "unansweredPings").setInt(connection, 1_000);
     }
 
     private static Field field(Object of, String name) throws NoSuchFieldException {
