@@ -24,13 +24,15 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Text frames of {@code /ws/submit}: {@code {"number":1,"values":["a","b"]}} from the client, with
  * {@code "encoding":"base64"} for bytes that are no text, and {@code
- * {"outcomes":[{"number":1,"count":2,"instance":42,"index":7}]}} to it. A frame may also have {@code streams} and
- * {@code headers} for all its values, or an {@code append} in their place.
+ * {"outcomes":[{"number":1,"count":2,"instance":42,"index":7,"logId":"0a0b0c0d0e0f1011"}]}} to it. A frame may also
+ * have {@code streams} and {@code headers} for all its values, or an {@code append} in their place.
  */
 final class JsonSubmitFormat implements SubmitFormat {
 
     private static final String FORM = "a frame is {\"number\":1,\"values\":[\"a\",\"b\"]}";
-    private static final int RUN_CHARS = 80;
+    private static final int RUN_CHARS = 112;
+    private static final String TOO_LARGE = "The value, with its streams and headers and the rest of its append, has"
+            + " more bytes than paxos.limits.value-bytes-max allows.";
 
     private JsonSubmitFormat() {}
 
@@ -136,16 +138,17 @@ final class JsonSubmitFormat implements SubmitFormat {
             text.append(i == 0 ? "{\"number\":" : ",{\"number\":").append(run.number())
                     .append(",\"count\":").append(run.count());
             if (run.status() == OutcomeRun.Status.DECIDED) {
-                text.append(",\"instance\":").append(run.instance()).append(",\"index\":");
-                if (run.index() < 0) {
-                    text.append("null}");
-                } else {
-                    text.append(run.index()).append('}');
-                }
+                text.append(",\"instance\":").append(run.instance())
+                        .append(",\"index\":").append(run.index() < 0 ? "null" : String.valueOf(run.index()))
+                        .append(",\"logId\":\"").append(run.log()).append("\"}");
             } else if (run.problem() != null) {
                 text.append(',').append(membersOf(run.problem()));
             } else {
-                text.append(",\"problem\":\"").append(run.status().word()).append("\"}");
+                text.append(",\"problem\":\"").append(run.status().word());
+                if (run.status() == OutcomeRun.Status.TOO_LARGE) {
+                    text.append("\",\"detail\":\"").append(TOO_LARGE);
+                }
+                text.append("\"}");
             }
         }
         remote.sendText(text.append("]}").toString());

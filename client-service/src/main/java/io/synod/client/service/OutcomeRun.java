@@ -1,6 +1,7 @@
 package io.synod.client.service;
 
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.LogId;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.ValueOutcome;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param status what became of them
  * @param number the client's number of the first
  * @param count how many, 1 or more
+ * @param log the log that delivered them; {@link LogId#UNKNOWN} if none did
  * @param instance the instance that delivered them; 0 if none did
  * @param index the index of the first in its instance, the next follow it; below 0 if it is not known, or there is none
  * @param problem why an append, or values with labels, were not submitted; null for any other outcome
  */
-record OutcomeRun(Status status, long number, int count, long instance, int index, @Nullable ProblemException problem) {
+record OutcomeRun(Status status, long number, int count, LogId log, long instance, int index,
+        @Nullable ProblemException problem) {
 
-    OutcomeRun(Status status, long number, int count, long instance, int index) {
-        this(status, number, count, instance, index, null);
+    OutcomeRun(Status status, long number, int count, LogId log, long instance, int index) {
+        this(status, number, count, log, instance, index, null);
     }
 
     /** The code is that of binary frames; the word, but for the first, that of a problem's type. */
@@ -51,8 +54,8 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
 
     static OutcomeRun of(long number, int count, ValueOutcome outcome) {
         return switch (outcome) {
-            case ValueOutcome.Decided decided ->
-                    new OutcomeRun(Status.DECIDED, number, count, decided.instance(), Math.max(decided.index(), -1));
+            case ValueOutcome.Decided decided -> new OutcomeRun(Status.DECIDED, number, count, decided.log(),
+                    decided.instance(), Math.max(decided.index(), -1));
             case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> without(Status.UNKNOWN, number, count);
             case ValueOutcome.Refused refused -> without(switch (refused.reason()) {
                 case OVERLOADED, QUEUE_FULL -> Status.OVERLOADED;
@@ -73,12 +76,12 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
     }
 
     static OutcomeRun refused(long number, int count, ProblemException problem) {
-        return new OutcomeRun(Status.NOT_SUBMITTED, number, count, 0, -1, problem);
+        return new OutcomeRun(Status.NOT_SUBMITTED, number, count, LogId.UNKNOWN, 0, -1, problem);
     }
 
     /** Values that are not in the log, or not known to be. */
     static OutcomeRun without(Status status, long number, int count) {
-        return new OutcomeRun(status, number, count, 0, -1);
+        return new OutcomeRun(status, number, count, LogId.UNKNOWN, 0, -1);
     }
 
     /** Returns this run and the next as one; null if that does not follow it. */
@@ -86,8 +89,8 @@ record OutcomeRun(Status status, long number, int count, long instance, int inde
     OutcomeRun join(OutcomeRun next) {
         boolean follows = next.status == status && problem == null && next.problem == null
                 && next.number == number + count
-                && next.instance == instance
+                && next.log.equals(log) && next.instance == instance
                 && next.index == (index < 0 ? index : index + count);
-        return follows ? new OutcomeRun(status, number, count + next.count, instance, index) : null;
+        return follows ? new OutcomeRun(status, number, count + next.count, log, instance, index) : null;
     }
 }

@@ -176,7 +176,8 @@ final class SubmitHandlers {
         return switch (outcome) {
             // The index is null if other values precede this one, and no learner told in time how many.
             case ValueOutcome.Decided decided -> "{\"instance\":" + decided.instance() + ",\"index\":"
-                    + (decided.index() < 0 ? "null" : String.valueOf(decided.index())) + "}";
+                    + (decided.index() < 0 ? "null" : String.valueOf(decided.index()))
+                    + ",\"logId\":\"" + decided.log() + "\"}";
             case ValueOutcome.NodeFailed failed ->
                     throw unknown("This client failed: " + failed.why() + "; the value may be decided.", null, null);
             case ValueOutcome.Refused refused -> throw refused(refused.reason(), refused.detail());

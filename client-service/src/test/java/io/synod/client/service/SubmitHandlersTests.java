@@ -63,7 +63,8 @@ class SubmitHandlersTests {
     @Test
     void aDecidedValueIsCreatedAtItsPlace() {
         MvcTestResult result = post(new ValueOutcome.Decided(new LogId(1), 7, 2), "hello");
-        assertThat(result).hasStatus(201).bodyJson().isStrictlyEqualTo("{\"instance\":7,\"index\":2}");
+        assertThat(result).hasStatus(201).bodyJson()
+                .isStrictlyEqualTo("{\"instance\":7,\"index\":2,\"logId\":\"0000000000000001\"}");
         assertThat(submitted).containsExactly(Bytes.ofUtf8("hello"));
     }
 
@@ -72,7 +73,7 @@ class SubmitHandlersTests {
         assertThat(post(new ValueOutcome.Decided(new LogId(1), 7, -1), "hello"))
                 .hasStatus(201)
                 .bodyJson()
-                .isStrictlyEqualTo("{\"instance\":7,\"index\":null}");
+                .isStrictlyEqualTo("{\"instance\":7,\"index\":null,\"logId\":\"0000000000000001\"}");
     }
 
     @Test
@@ -155,7 +156,8 @@ class SubmitHandlersTests {
     void anIdempotencyKeyGoesWithItsValue() {
         outcome = CompletableFuture.completedFuture(new ValueOutcome.Decided(new LogId(1), 7, 2));
         String longest = "~".repeat(64);
-        assertThat(postKeyed("order-1")).hasStatus(201).bodyJson().isStrictlyEqualTo("{\"instance\":7,\"index\":2}");
+        assertThat(postKeyed("order-1")).hasStatus(201).bodyJson()
+                .isStrictlyEqualTo("{\"instance\":7,\"index\":2,\"logId\":\"0000000000000001\"}");
         assertThat(postKeyed(longest)).hasStatus(201);
         assertThat(post(new ValueOutcome.Decided(new LogId(1), 8, 0), "hello")).hasStatus(201);
         assertThat(keys).containsExactly(Bytes.ofUtf8("order-1"), Bytes.ofUtf8(longest), null);

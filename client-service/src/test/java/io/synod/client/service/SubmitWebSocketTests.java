@@ -158,14 +158,21 @@ class SubmitWebSocketTests {
         assertThat(values.values()).isEqualTo(bytes("a", "", "\u00fc"));
         assertThat(values.keys()).isNull();
         values.outcomes().accept(0, 2, new ValueOutcome.Decided(new LogId(1), 42, 5));
-        assertThat(received.next())
-                .isEqualTo("{\"outcomes\":[{\"number\":7,\"count\":2,\"instance\":42,\"index\":5}]}");
+        assertThat(received.next()).isEqualTo("{\"outcomes\":[{\"number\":7,\"count\":2,\"instance\":42,\"index\":5"
+                + ",\"logId\":\"0000000000000001\"}]}");
         values.outcomes().accept(2, 1, new ValueOutcome.Refused(RefusalReason.NO_LEADER));
         assertThat(received.next())
                 .isEqualTo("{\"outcomes\":[{\"number\":9,\"count\":1,\"problem\":\"not-submitted\"}]}");
         socket.sendText("{\"encoding\":\"base64\",\"number\":10,\"values\":[\"/w==\"]}", true).join();
         assertThat(next().values()).containsExactly(Bytes.wrap(new byte[] {-1}));
         socket.abort();
+    }
+
+    @Test
+    void outcomesOfTwoLogsAreNotJoined() {
+        OutcomeRun first = OutcomeRun.of(1, 1, new ValueOutcome.Decided(new LogId(1), 42, 0));
+        assertThat(first.join(OutcomeRun.of(2, 1, new ValueOutcome.Decided(new LogId(1), 42, 1)))).isNotNull();
+        assertThat(first.join(OutcomeRun.of(2, 1, new ValueOutcome.Decided(new LogId(2), 42, 1)))).isNull();
     }
 
     @Test
@@ -221,7 +228,9 @@ class SubmitWebSocketTests {
         Submitted all = next();
         assertThat(all.values()).isEqualTo(bytes("a", "x".repeat(65_537), "b"));
         all.outcomes().accept(1, 1, new ValueOutcome.Refused(RefusalReason.TOO_LARGE));
-        assertThat(received.next()).isEqualTo("{\"outcomes\":[{\"number\":2,\"count\":1,\"problem\":\"too-large\"}]}");
+        assertThat(received.next()).isEqualTo("{\"outcomes\":[{\"number\":2,\"count\":1,\"problem\":\"too-large\","
+                + "\"detail\":\"The value, with its streams and headers and the rest of its append, has more bytes than"
+                + " paxos.limits.value-bytes-max allows.\"}]}");
         socket.abort();
     }
 

@@ -52,7 +52,8 @@ class ReleasedDataIT {
             }
             assertThat(cluster.get("learner-0", "/api/checkpoints/latest").text()).isEqualTo("sum so far: 6");
             assertThat(cluster.submit("client-0", "order-1", "keyed").text())
-                    .isEqualTo("{\"instance\":18,\"index\":0}");
+                    .isEqualTo("{\"instance\":18,\"index\":0,\"logId\":"
+                            + cluster.get("learner-0", "/api/values").json().required("logId") + "}");
             assertThat(synod.run("submit", "and on").requireOk().out()).endsWith("\tand on\n");
             for (String store : new String[] {"acceptor-0", "learner-1"}) {
                 assertThat(Files.readString(synod.data().resolve("store/" + store + "/store/identity.properties")))

@@ -24,12 +24,13 @@ public final class Shapes {
     private static final String BASE64 = "'enum':['base64']";
     private static final String CLOSED = "'additionalProperties':false";
     private static final String NUMBER = "Of the first value, or of the append";
+    private static final String DECIDED_IN = "The log that the instance and the index are of";
 
     private Shapes() {}
 
     /** The place of a decided value. */
     @JsonDoc(name = "Place")
-    public record Placed(long instance, @Nullable Integer index) {}
+    public record Placed(long instance, @Nullable Integer index, @JsonDoc(DECIDED_IN) String logId) {}
 
     /** The body of {@link SubmitApi#APPEND}. */
     @JsonDoc(name = "Append", keywords = CLOSED)
@@ -126,7 +127,8 @@ public final class Shapes {
     public interface Outcome {}
 
     /** The values are in the log. */
-    public record Decided(long number, int count, long instance, @Nullable Integer index) {}
+    public record Decided(long number, int count, long instance, @Nullable Integer index,
+            @JsonDoc(DECIDED_IN) String logId) {}
 
     /** The values are not in the log, or nobody knows whether they are. */
     @JsonInclude(Include.NON_NULL)

@@ -61,7 +61,7 @@ public final class SubmitApi {
                     .example(List.of("type:Booked")))
             .body(new Content("*/*", null, "'a value'"))
             .answer(201, "Decided, and delivered at this place; the index is null if no learner told it in time",
-                    json(Shapes.Placed.class, "{'instance':42,'index':7}"))
+                    json(Shapes.Placed.class, "{'instance':42,'index':7,'logId':'0a0b0c0d0e0f1011'}"))
             .problem(400, "The Idempotency-Key is not allowed; or a stream or header exceeds a bound, or a parameter"
                     + " is misspelled or belongs to another call (bad-request)",
                     "Idempotency-Key is 'a b'; must be one header of 1 to 64 characters of printable ASCII, without"
@@ -109,7 +109,7 @@ public final class SubmitApi {
                                     + "'headers':{'type':'Cancelled'}}],'if':[{'stream':'booking-17',"
                                     + "'unchangedSince':'52:0'}]}"))
             .answer(201, "The place of the first value, or where it would have stood; the others follow it",
-                    json(Shapes.Placed.class, "{'instance':53,'index':0}"))
+                    json(Shapes.Placed.class, "{'instance':53,'index':0,'logId':'0a0b0c0d0e0f1011'}"))
             .problem(400,
                     "The body is no append, has a member that is not known, exceeds a bound, or has a position"
                             + " beyond the end of the log; or the Idempotency-Key is not allowed (bad-idempotency-key)",
@@ -156,9 +156,10 @@ public final class SubmitApi {
             .describedAs("Takes numbered values, and sends outcomes as they come, in ranges. A text frame"
                     + " {\"number\":1,\"values\":[\"a\",\"b\"]} submits values 1 and 2; with \"encoding\":\"base64\""
                     + " the values are bytes. {\"outcomes\":[{\"number\":1,\"count\":2,\"instance\":42,"
-                    + "\"index\":7}]} says where they are; an index is null if no learner told it in time. Without"
-                    + " an instance there is a problem: overloaded, not-submitted, too-large and"
-                    + " key-of-another-value are not submitted by this attempt, unknown may be in the log. A text"
+                    + "\"index\":7,\"logId\":\"0a0b0c0d0e0f1011\"}]} says where they are; an index is null if no"
+                    + " learner told it in time. Without an instance there is a problem: overloaded, not-submitted,"
+                    + " too-large (with a detail) and key-of-another-value are not submitted by this attempt,"
+                    + " unknown may be in the log. A text"
                     + " frame may also have streams and headers, for all its values. {\"number\":3,\"append\":{...}}"
                     + " submits what POST /api/appends takes, under one number; its outcome may be any problem of"
                     + " that call, with the detail and the conflicts. A binary frame is 1 (1 byte), the number of"
