@@ -66,7 +66,7 @@ class MockLog:
     def write(self, append: Json, key: str) -> Json:
         with self.changed:
             if sum(len(value["value"]) for value in append["values"]) > self.value_chars_max:
-                return {"problem": "too-large"}
+                return {"problem": "too-large", "detail": "more than paxos.limits.value-bytes-max"}
             if any(self._is_other(append["log"], _place(one["unchangedSince"])) for one in append.get("if", [])):
                 return {"problem": "other-log"}
             if key in self.keys:
@@ -133,6 +133,9 @@ class MockHost(ThreadingHTTPServer):
         self.token: str | None = None
         self.faults: list[Fault] = []
         """What happens to the next appends."""
+        self.is_outdated = False
+        """A host of a version before 0.4.0 does not name the log in an outcome."""
+        self.frame_bytes_max = 4 << 20
         self.frames = 0
         self.running = threading.Event()
         self.running.set()
@@ -171,6 +174,8 @@ class MockHost(ThreadingHTTPServer):
         if fault == "restore":
             self.log.restore(1)
         outcome = self.log.write(append, key)
+        if not self.is_outdated:
+            outcome["logId"] = self.log.id
         if fault == "lose-outcome":
             raise ConnectionResetError
         return {"problem": fault} if fault == "unknown" else outcome | ({"index": None} if fault == "no-index" else {})
@@ -198,8 +203,6 @@ class _Handler(BaseHTTPRequestHandler):
         host.running.wait()
         if host.token and self.headers["Authorization"] != f"Bearer {host.token}":
             self._answer({"problem": "wrong-token"})
-        elif url.path == "/actuator/paxos":
-            self._answer({"cluster": {"log": log.id}})
         elif url.path == "/ws/submit" and host.takes_appends:
             self._take_frames(parse_qs(url.query)["keys"][0])
         elif url.path == "/api/appends" and host.takes_appends:
@@ -237,6 +240,10 @@ class _Handler(BaseHTTPRequestHandler):
             for event in protocol.events_received():
                 if isinstance(event, Frame) and event.opcode is Opcode.TEXT:
                     self.server.frames += 1
+                    if len(event.data) > self.server.frame_bytes_max:
+                        protocol.send_close(1009, "the frame is too long")
+                        self.wfile.write(b"".join(protocol.data_to_send()))
+                        return
                     frame = json.loads(bytes(event.data))
                     outcome = self.server.write(frame["append"], f"{keys}:{frame['number']}")
                     outcomes = [{"number": frame["number"], "count": 1, **outcome}]

@@ -1,5 +1,8 @@
+import subprocess
+import sys
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from time import monotonic
 from typing import Any
 
@@ -69,6 +72,31 @@ def test_a_position_names_the_log_that_a_restore_has_begun(
     hosts[0].faults = ["restore"]
     assert log.append(1, key=key).log == SECOND_LOG
     assert stored.values() == [1]
+
+
+@with_and_without_key
+def test_a_position_names_the_log_of_its_outcome_however_quick_a_restore_is(
+    log: synod.Log[int], stored: MockLog, key: str | None
+) -> None:
+    log.append(1, key=key)
+    stored.restore(1)
+    assert log.append(2, key=key).log == SECOND_LOG
+
+
+@with_and_without_key
+def test_a_host_of_an_earlier_version_is_passed_and_the_version_is_named_if_all_are(
+    log: synod.Log[int], hosts: list[MockHost], stored: MockLog, key: str | None
+) -> None:
+    hosts[0].is_outdated = True
+    assert str(log.append(1, key=key)) == f"{stored.id}/2:0"
+    assert stored.values() == [1]
+    hosts[1].is_outdated = True
+    began = monotonic()
+    with pytest.raises(synod.UnknownOutcomeError, match=r"0\.4\.0"):
+        log.append(1, key=key)
+    assert monotonic() - began < 5
+    hosts[0].is_outdated = False
+    log.append(1, key=key)
 
 
 @with_and_without_key
@@ -142,6 +170,42 @@ def test_values_fit_a_limit_that_their_batch_exceeds(log: synod.Log[Any], stored
         receipts[-1].result()
     log.flush()
     assert stored.values() == list(range(100))
+
+
+def test_values_fit_a_limit_on_frames_that_their_batch_exceeds(
+    log: synod.Log[Any], hosts: list[MockHost], stored: MockLog
+) -> None:
+    hosts[0].frame_bytes_max = 500
+    receipts = [log.submit(value) for value in [*range(100), "x" * 600]]
+    with pytest.raises(synod.InvalidRequestError, match="too long"):
+        receipts[-1].result()
+    log.flush()
+    assert stored.values() == list(range(100))
+
+
+def run_program(url: str, program: str) -> str:
+    """Returns what a program prints as errors."""
+    command = [sys.executable, "-c", f"import asyncio, os, sys, synod, synod.aio\nurl = {url!r}\n{program}"]
+    source = Path(synod.__file__).parent.parent
+    return subprocess.run(command, cwd=source, capture_output=True, text=True, timeout=20, check=True).stderr
+
+
+def test_a_program_that_forgets_to_close_loses_nothing_silently(url: str, stored: MockLog) -> None:
+    errors = run_program(url, "log = synod.connect(url); log.append(1, key='k'); log.submit(2, key='k'); log.submit(3)")
+    assert stored.values() == [1, 3]
+    assert "key-of-another-value" in errors
+
+
+@with_and_without_key
+def test_an_event_loop_that_ends_with_open_appends_says_so(url: str, key: str | None) -> None:
+    program = f"async def main(): await synod.aio.connect(url).submit(1, key={key!r})\nasyncio.run(main())"
+    assert "without an outcome" in run_program(url, program)
+
+
+def test_a_forked_process_is_refused_and_does_not_hang(url: str, stored: MockLog) -> None:
+    program = "log = synod.connect(url)\nif os.fork(): os.wait(); log.append(1)\nelse: log.append(2)"
+    assert "forked" in run_program(url, program)
+    assert stored.values() == [1]
 
 
 @pytest.mark.parametrize(("value", "room"), [(1, 16_384), ("x" * 1_000_000, 17)], ids=["many", "large"])

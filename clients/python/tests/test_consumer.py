@@ -27,6 +27,21 @@ def test_a_run_continues_after_the_last_handled_value(log: synod.Log[int]) -> No
     assert log.stream("in").read(consumer.position()).values == []
 
 
+def test_a_run_that_begins_in_an_outage_outlasts_it(hosts: list[MockHost], caplog: pytest.LogCaptureFixture) -> None:
+    with ThreadPoolExecutor() as pool, synod.connect(f"synod://{hosts[0].name}", timeout=0.5) as log:
+        position = log.append(1)
+        hosts[0].hang()
+        consumer, closed = log.consumer("c"), log.consumer("closed")
+        run = pool.submit(consumer.for_each, lambda _: consumer.close())
+        closed_run = pool.submit(closed.for_each, print)
+        eventually(lambda: "'c' cannot read" in caplog.text or run.done())
+        closed.close()
+        closed_run.result(5)
+        hosts[0].heal()
+        run.result(5)
+        assert consumer.position() == position.next
+
+
 def test_moves_do_not_feed_themselves(log: synod.Log[int], stored: MockLog) -> None:
     log.append(1)
     consumer = log.consumer("c")

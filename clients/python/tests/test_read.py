@@ -91,6 +91,32 @@ def test_a_follower_says_when_it_is_current(log: synod.Log[int]) -> None:
     assert seen == [(0, False), (1, False), (2, False), (3, False), (4, True), "current", (5, True)]
 
 
+def test_a_follower_that_falls_behind_is_not_current_until_it_has_caught_up_again(log: synod.Log[int]) -> None:
+    calls = []
+
+    def on_current() -> None:
+        calls.append(follower.next)
+        log.append(*range(12))
+
+    follower = log.stream().follow(on_current=on_current)
+    states = [follower.is_current for _ in itertools.islice(follower, 12)]
+    assert (states[6], states[11], len(calls)) == (False, True, 1)
+    log.append(12)
+    next(follower)
+    assert len(calls) == 2
+
+
+def test_a_follower_is_not_current_after_five_silent_seconds(
+    log: synod.Log[int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    log.append(1)
+    follower = log.stream().follow()
+    next(follower)
+    assert follower.is_current
+    monkeypatch.setattr("synod._follow.monotonic", lambda: monotonic() + 5)
+    assert not follower.is_current
+
+
 def test_a_new_follower_continues_at_next(log: synod.Log[int]) -> None:
     log.append(*range(7))
     start, values = None, []

@@ -15,26 +15,17 @@ export interface ReadPoint {
 const NO_LOG = '0000000000000000';
 /** A learner without a quorum says so after this time, which gives a better error than its silence would. */
 const READ_POINT_WAIT_MILLIS = 3000;
-/** How long a confirmed log counts as the present one. A restore halts and restarts all members, which takes longer. */
-export const LOG_TRUST_MILLIS = 1000;
 
 /** The hosts of one connection string. It remembers which host served each kind of call, and asks that host first. */
 export class Cluster {
   readonly #preferred = new Map<Door, string>();
   readonly #closed = new AbortController();
-  #log = NO_LOG;
-  #logAskedAt = -Infinity;
 
   constructor(readonly transport: Transport, private readonly origins: readonly string[], readonly timeout: number) {}
 
   /** Aborted when the connection is closed. */
   get closed(): AbortSignal {
     return this.#closed.signal;
-  }
-
-  /** The id of the log that a learner has confirmed last. */
-  get log(): string {
-    return this.#log;
   }
 
   /** Returns the deadline of a call that begins now. */
@@ -61,22 +52,11 @@ export class Cluster {
 
   /** Waits until a host has all that was acknowledged so far. A host that is cut off never gets there. */
   async readPoint(origin: string, signal: AbortSignal): Promise<ReadPoint> {
-    const askedAt = performance.now();
     const point = await this.get<Partial<ReadPoint>>(origin, `/api/position?wait=${READ_POINT_WAIT_MILLIS}`, signal);
     const { log, instance } = point;
-    if (log === undefined || instance === undefined) throw new Failure('absent', 'the answer is not one of Synod');
+    if (log === undefined || instance === undefined) throw new Failure('lost', 'the answer is not one of Synod');
     if (log === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
-    if (askedAt > this.#logAskedAt) {
-      this.#log = log;
-      this.#logAskedAt = askedAt;
-    }
     return { log, instance };
-  }
-
-  /** Returns the id of the present log. */
-  async presentLog(limits: Limits): Promise<string> {
-    if (performance.now() - this.#logAskedAt < LOG_TRUST_MILLIS) return this.#log;
-    return (await this.call('read', limits, (origin, signal) => this.readPoint(origin, signal))).log;
   }
 
   close(): void {

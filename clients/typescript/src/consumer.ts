@@ -90,6 +90,7 @@ class Run<T> {
   }
 
   async toTheEnd(): Promise<void> {
+    requireKnown(this.options, ['signal', 'onUnavailable']);
     this.consumer.cluster.closed.throwIfAborted();
     if (await this.#load()) await this.#consume();
     await this.#storeHandled();

@@ -1,7 +1,5 @@
-import {
-  AuthError, InvalidRequestError, LogGoneError, messageOf, SynodError, UnavailableError,
-} from './errors.js';
-import { Failure } from './problems.js';
+import { AuthError, LogGoneError, messageOf, SynodError, UnavailableError } from './errors.js';
+import { Failure, NoSuchServiceError } from './problems.js';
 import { onAbort } from './signals.js';
 
 /** After this time without an answer, the next host is asked too. */
@@ -135,9 +133,10 @@ export class Failover<R> {
     if (this.#failures.size < this.origins.length) return undefined;
     const kinds = [...this.#failures.values()].map(({ kind }) => kind).filter((kind) => kind !== 'absent');
     if (kinds.length === 0) {
-      return new InvalidRequestError(`no host of the connection string is a replica or ${this.service}`);
+      return new NoSuchServiceError(`no host of the connection string is a replica or ${this.service}`);
     }
     if (kinds.every((kind) => kind === 'untrusted')) return new AuthError(`no host is trusted: ${this.#report()}`);
+    if (kinds.every((kind) => kind === 'outdated')) return new UnavailableError(this.#report());
     return this.limits.failsFast && !kinds.includes('busy')
       ? new UnavailableError(`no host can be reached: ${this.#report()}`)
       : undefined;

@@ -6,6 +6,7 @@ import { type Codec, json } from './codec.js';
 import { Consumer } from './consumer.js';
 import { InvalidRequestError } from './errors.js';
 import type { Position } from './position.js';
+import { NoSuchServiceError } from './problems.js';
 import { Stream } from './stream.js';
 import type { Transport } from './transport.js';
 
@@ -35,19 +36,25 @@ export class Log<T> {
   /** @internal */
   static async connect<T>(
     connectionString: string,
-    { codec = json as Codec<T>, timeout = 30_000, signal }: ConnectOptions<T>,
+    options: ConnectOptions<T>,
     transportFor: (address: Address) => Transport,
   ): Promise<Log<T>> {
+    requireKnown(options, ['codec', 'timeout', 'signal']);
+    const { codec = json as Codec<T>, timeout = 30_000, signal } = options;
     const address = parseAddress(connectionString);
     if (!Number.isFinite(timeout) || timeout < 1 || timeout > 1e9) {
       throw new InvalidRequestError(`timeout is ${timeout}; it must be 1 to 1,000,000,000 milliseconds`);
     }
     const cluster = new Cluster(transportFor(address), address.origins, timeout);
     try {
-      await cluster.presentLog({ deadline: cluster.deadline(), signal, failsFast: true });
+      const limits = { deadline: cluster.deadline(), signal, failsFast: true };
+      await cluster.call('read', limits, (origin, abort) => cluster.readPoint(origin, abort));
     } catch (error) {
-      cluster.close();
-      throw error;
+      // A program that only appends needs no learner.
+      if (!(error instanceof NoSuchServiceError)) {
+        cluster.close();
+        throw error;
+      }
     }
     return new Log(cluster, codec);
   }

@@ -12,9 +12,10 @@ import type { HttpAnswer } from './transport.js';
  * - `unreachable`: there was no connection, so nothing was sent.
  * - `busy`: the host answered that it cannot serve the call now.
  * - `gone`: the host has dropped the part of the log that a read needs.
- * - `lost`: the request may have taken effect. This is the only kind for which that holds.
+ * - `lost`: the request may have taken effect.
+ * - `outdated`: the host has written an append, but is too old to name the log. No other kind has had an effect.
  */
-export type FailureKind = 'absent' | 'untrusted' | 'unreachable' | 'busy' | 'gone' | 'lost';
+export type FailureKind = 'absent' | 'untrusted' | 'unreachable' | 'busy' | 'gone' | 'lost' | 'outdated';
 
 export class Failure extends Error {
   constructor(readonly kind: FailureKind, message: string) {
@@ -24,6 +25,9 @@ export class Failure extends Error {
 
 /** An append exceeds a limit that another host, or the same host at another time, may judge differently. */
 export class LimitError extends InvalidRequestError {}
+
+/** All hosts have answered that they have no such call. */
+export class NoSuchServiceError extends InvalidRequestError {}
 
 /** The members that a problem document shares with a refusal on `/ws/submit`. */
 export interface Problem {
@@ -51,9 +55,7 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
     case 'no-token': case 'wrong-token': case 'too-many-tries': case 'role-too-small':
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
-    case 'too-large':
-      return new LimitError(problem.detail ?? 'the append is too large (paxos.limits.value-bytes-max)');
-    case 'not-upgraded': case 'too-many-consumers':
+    case 'too-large': case 'not-upgraded': case 'too-many-consumers':
       return new LimitError(message);
     case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
       return new InvalidRequestError(message);

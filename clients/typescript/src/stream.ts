@@ -1,4 +1,6 @@
-import { encodeAppend, Labeled, type Labels, requireValues, requireWholeNames, type Values } from './append.js';
+import {
+  encodeAppend, Labeled, type Labels, requireKnown, requireValues, requireWholeNames, type Values,
+} from './append.js';
 import type { Appender } from './appender.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
@@ -47,7 +49,9 @@ export class Stream<T> {
    *
    * @throws LogGoneError, OtherLogError, DecodeError, UnavailableError
    */
-  async read({ from, signal }: ReadOptions = {}): Promise<History<T>> {
+  async read(options: ReadOptions = {}): Promise<History<T>> {
+    requireKnown(options, ['from', 'signal']);
+    const { from, signal } = options;
     const cursor = new Cursor(this.cluster, this.names, from);
     const entries: Entry<T>[] = [];
     for (;;) {
@@ -59,6 +63,7 @@ export class Stream<T> {
 
   /** Returns an iterable that catches up, and then follows the log through failures of hosts. */
   follow(options: FollowOptions = {}): Follower<T> {
+    requireKnown(options, ['from', 'signal', 'onCurrent', 'onUnavailable']);
     return new Follower(this.cluster, this.codec, this.names, options);
   }
 
@@ -71,9 +76,10 @@ export class Stream<T> {
    * @throws ConflictError if conflicts go on for the connection's timeout; any error of a read, an append or `decide`
    */
   async update(decide: Decide<T>, options: UpdateOptions = {}): Promise<Position | undefined> {
-    const { signal, headers } = options;
+    requireKnown(options, ['from', 'signal', 'headers']);
+    const { from, signal, headers } = options;
     const streams = requireWholeNames(this.names);
-    let history = await this.read(options);
+    let history = await this.read({ from, signal });
     const deadline = this.cluster.deadline();
     for (let conflicts = 1; ; conflicts++) {
       const values = requireValues(await decide(history) ?? []);
@@ -87,7 +93,7 @@ export class Stream<T> {
         if (!isOutdated || performance.now() > deadline) throw error;
       }
       await pause(conflictPauseMillis(conflicts), signal);
-      history = await this.#extended(history, signal) ?? await this.read(options);
+      history = await this.#extended(history, signal) ?? await this.read({ from, signal });
     }
   }
 

@@ -8,9 +8,11 @@ import type { Socket, Transport } from './transport.js';
 export interface Place {
   readonly instance: number;
   readonly index: number | null;
+  /** A service before version 0.4.0 leaves it out. */
+  readonly logId?: string | undefined;
 }
 
-interface Outcome extends Problem, Partial<Place> {
+interface Outcome extends Problem, Partial<Omit<Place, 'logId'>> {
   readonly number: number;
   readonly count: number;
   readonly problem?: string;
@@ -32,6 +34,8 @@ export class SubmitSocket {
   readonly #ended = new AbortController();
   readonly #socket: Promise<Socket>;
   #heardAt = -Infinity;
+  /** How many appends have not given up on the handshake. */
+  #waiting = 0;
 
   constructor(transport: Transport, url: string) {
     this.#socket = transport.open(url, {
@@ -55,13 +59,19 @@ export class SubmitSocket {
    */
   async submit(number: number, append: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
     const since = performance.now();
+    let isWaiting = true;
+    this.#waiting++;
     const forget = onAbort(signal, () => {
+      // An unanswered handshake would keep Node running.
+      if (isWaiting && --this.#waiting === 0) this.close('no answer');
+      isWaiting = false;
       this.#sent.get(number)?.reject(new Failure('lost', 'no answer'));
       this.#sent.delete(number);
       if (this.#heardAt < since && performance.now() - since >= HEDGE_MILLIS) this.close('no answer');
     });
     try {
       const socket = await this.#socket;
+      isWaiting = false;
       if (signal.aborted || this.hasEnded) throw new Failure('unreachable', 'the WebSocket has ended');
       onSend();
       return await new Promise((resolve, reject) => {
@@ -81,13 +91,13 @@ export class SubmitSocket {
       return;
     }
     for (const outcome of outcomes) {
-      const { number, count, instance, index, problem } = outcome;
+      const { number, count, instance, index, logId, problem } = outcome;
       // The service joins the outcomes of appends whose numbers and first indexes follow each other.
       for (let at = 0; at < count; at++) {
         const sent = this.#sent.get(number + at);
         this.#sent.delete(number + at);
         if (instance === undefined) sent?.reject(errorOfProblem(problem ?? 'unknown', outcome));
-        else sent?.resolve({ instance, index: typeof index === 'number' ? index + at : null });
+        else sent?.resolve({ instance, index: typeof index === 'number' ? index + at : null, logId });
       }
     }
   }

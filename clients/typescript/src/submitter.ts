@@ -3,7 +3,7 @@ import {
   ConflictError, InvalidRequestError, messageOf, NotSubmittedError, OtherLogError, UnavailableError,
   UnknownOutcomeError,
 } from './errors.js';
-import { HEDGE_MILLIS, type Limits } from './failover.js';
+import type { Limits } from './failover.js';
 import { Position } from './position.js';
 import { bodyOf, Failure, LimitError } from './problems.js';
 import { type Place, SubmitSocket } from './submit-socket.js';
@@ -37,27 +37,22 @@ export class Submitter {
         copies++;
       };
       try {
-        const { instance, index } = key === undefined
+        const { logId, instance, index } = key === undefined
           ? await this.#socketTo(origin).submit(number, append, signal, onSend)
           : await this.#post(origin, append, key, signal, onSend);
+        if (logId === undefined) {
+          throw new Failure('outdated', 'the append is written, but its position needs a host of Synod 0.4.0 or later');
+        }
         if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
-        return { instance, index };
+        return Position.of(logId, instance, index);
       } catch (error) {
-        if (copy.isSent && !(error instanceof Failure && error.kind === 'lost')) copies--;
+        if (copy.isSent && !(error instanceof Failure && ['lost', 'outdated'].includes(error.kind))) copies--;
         if (copy.isSent && holdsForAllCopies(error)) verdict = error;
         throw error;
       }
     };
     try {
-      // An outcome does not name its log. If the log has changed meanwhile, the append may have gone into a part that
-      // a restore left out. The same key then finds the append in the new log, or writes it there.
-      for (let log = this.cluster.log; ;) {
-        const { instance, index } = await this.cluster.call(key === undefined ? 'socket' : 'post', limits, attempt);
-        const deadline = Math.max(limits.deadline, performance.now() + 2 * HEDGE_MILLIS);
-        const present = await this.cluster.presentLog({ ...limits, deadline });
-        if (present === log) return Position.of(log, instance, index);
-        log = present;
-      }
+      return await this.cluster.call(key === undefined ? 'socket' : 'post', limits, attempt);
     } catch (error) {
       if (error === verdict) throw error;
       if (copies > 0) throw unknownOutcome(error);

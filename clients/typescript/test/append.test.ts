@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LOG_TRUST_MILLIS } from '../src/cluster.js';
 import {
   AuthError, bytes, ConflictError, InvalidRequestError, labeled, NotSubmittedError, OtherLogError, text,
   UnknownOutcomeError,
@@ -45,6 +44,26 @@ for (const key of [undefined, 'own']) {
     assert.deepEqual(mock.values, ['x']);
   });
 
+  test(`the position of an append ${door} names the log of its outcome, however quick a restore is`, async (t) => {
+    const { mock, a, open } = await mockCluster(t);
+    const log = await open();
+    a.onAppend = (write) => {
+      mock.restore(1);
+      return write();
+    };
+    assert.equal(String(await log.append('x', { key })), 'bbbbbbbbbbbbbbbb/2:0');
+  });
+
+  test(`an append ${door} passes a host of an earlier version, and names the version if all are`, async (t) => {
+    const { mock, a, b, open } = await mockCluster(t);
+    const log = await open({ timeout: 60_000 });
+    a.isOutdated = true;
+    assert.equal(String(await log.append('x', { key })), `${mock.id}/2:0`);
+    assert.deepEqual(mock.values, ['x']);
+    b.isOutdated = true;
+    await assert.rejects(log.append('x', { key }), { name: 'UnknownOutcomeError', message: /0\.4\.0/ });
+  });
+
   test(`an append ${door} is not submitted if no host is up, and unknown if a host may have it`, async (t) => {
     const { a, b, open } = await mockCluster(t);
     const [first, second] = [await open({ timeout: 500 }), await open({ timeout: 500 })];
@@ -82,20 +101,16 @@ test('a refusal by one host is no verdict while another host may have the append
     (error) => error instanceof UnknownOutcomeError && error.cause instanceof AuthError);
 });
 
-test('an append that a restore has left out before its outcome came is written to the new log', async (t) => {
-  const { mock, a, open } = await mockCluster(t);
+test('a handshake that no append waits for is given up, because it would keep Node running', async (t) => {
+  const { a, open } = await mockCluster(t);
   const log = await open();
-  const connectedAt = performance.now();
-  await until(() => performance.now() - connectedAt > LOG_TRUST_MILLIS);
-  a.onAppend = (write) => {
-    const outcome = write();
-    mock.restore(1);
-    mock.add('other');
-    a.onAppend = (again) => again();
-    return outcome;
-  };
-  assert.equal(String(await log.append('x')), 'bbbbbbbbbbbbbbbb/3:0');
-  assert.deepEqual(mock.values, ['other', 'x']);
+  const abort = new AbortController();
+  a.hangs = true;
+  const append = assert.rejects(log.append(1, { signal: abort.signal }), NotSubmittedError);
+  await until(() => a.handshakes === 1);
+  abort.abort();
+  await append;
+  await until(() => a.handshakes === 0);
 });
 
 test('a wrong or oversized append fails alone', async (t) => {

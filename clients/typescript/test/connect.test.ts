@@ -53,7 +53,23 @@ test('a role that no host has is named', async (t) => {
   a.roles = b.roles = ['learner'];
   await assert.rejects((await open()).append(1), { name: 'InvalidRequestError', message: /a client-service/ });
   a.roles = b.roles = ['client'];
-  await assert.rejects(open(), { name: 'InvalidRequestError', message: /a learner/ });
+  const writer = await open();
+  await writer.append(1);
+  await assert.rejects(writer.stream().read(), { name: 'InvalidRequestError', message: /a learner/ });
+});
+
+test('an option that a call does not know is refused', async (t) => {
+  const { mock, open } = await mockCluster(t);
+  const log = await open();
+  const stream = log.stream('a');
+  const { next } = await stream.read();
+  const signal = AbortSignal.timeout(1000);
+  for (const call of [
+    () => open({ timeOut: 1 } as never), () => stream.read(next as never), () => stream.read({ start: next } as never),
+    () => stream.follow({ start: next } as never), () => stream.update(() => [1], { streams: ['b'] } as never),
+    () => log.consumer('c').forEach(() => undefined, { from: next, signal } as never),
+  ]) await assert.rejects(async () => call(), { name: 'InvalidRequestError', message: /is not one of/ });
+  assert.deepEqual(mock.values, []);
 });
 
 test('connect fails at once if no host can be reached, and names each host', async (t) => {

@@ -91,6 +91,10 @@ export class MockHost {
   hangs = false;
   cutOffAt: number | undefined;
   paused: string | undefined;
+  /** A host of a version before 0.4.0 does not name the log in an outcome. */
+  isOutdated = false;
+  /** How many handshakes a hung host has left unanswered, and the client has not given up. */
+  handshakes = 0;
   first = 1;
   pageValues = 1000;
   /** Takes the place of the log's answer to an append; undefined sends no answer. */
@@ -106,7 +110,11 @@ export class MockHost {
     this.#server.on('connection', (socket) => this.#sockets.add(socket));
     this.#server.on('upgrade', (request, socket, head) => {
       socket.on('error', () => undefined);
-      if (this.hangs) return;
+      if (this.hangs) {
+        this.handshakes++;
+        socket.resume().once('end', () => this.handshakes--);
+        return;
+      }
       const refusal = this.#refusalOf(request);
       if (refusal) {
         const body = JSON.stringify({ type: `urn:synod:problem:${refusal}` });
@@ -136,7 +144,11 @@ export class MockHost {
 
   #append(append: Append, key: string): object | undefined {
     this.appends.push(append);
-    return this.hangs ? undefined : this.onAppend(() => this.log.append(append, key), append);
+    const write = () => {
+      const outcome = this.log.append(append, key);
+      return this.isOutdated ? outcome : { logId: this.log.id, ...outcome };
+    };
+    return this.hangs ? undefined : this.onAppend(write, append);
   }
 
   #refusalOf({ url = '', headers }: http.IncomingMessage): string | undefined {

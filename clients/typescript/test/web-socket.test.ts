@@ -51,11 +51,11 @@ test('an outcome for several appends gives each its own index', async (t) => {
   const open: Transport['open'] = (_, events) => Promise.resolve({
     send(frame) {
       if (!frame.includes('"number":8')) return;
-      events.message('{"outcomes":[{"number":7,"count":2,"instance":42,"index":3}]}');
+      events.message('{"outcomes":[{"number":7,"count":2,"instance":42,"index":3,"logId":"l"}]}');
     },
     close: () => undefined,
   });
   const socket = new SubmitSocket({ open } as Transport, '');
   assert.deepEqual(await Promise.all([7, 8].map((number) => socket.submit(number, '{}', t.signal, () => undefined))),
-    [{ instance: 42, index: 3 }, { instance: 42, index: 4 }]);
+    [{ instance: 42, index: 3, logId: 'l' }, { instance: 42, index: 4, logId: 'l' }]);
 });

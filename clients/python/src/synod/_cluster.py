@@ -26,7 +26,6 @@ HEDGE_SECONDS = 0.4
 _ATTEMPT_SECONDS = 15.0
 _SECOND_OPINION_SECONDS = 1.0
 _STOP_POLL_SECONDS = 0.2
-_NO_LOG = "0" * 16
 
 # At the level DEBUG, websockets logs the headers of a handshake, and so the token.
 _socket_logger = logging.getLogger("synod.websockets")
@@ -102,13 +101,6 @@ class Cluster:
             raise _refusal(error.response.status_code, bytes(error.response.body)) from None
         except (WebSocketException, OSError) as error:
             raise _unreachable(error) from None
-
-    async def log_of(self, host: str) -> str:
-        """Returns the id of the log that a host writes to. The outcome of an append does not name it."""
-        log = (await self.get(host, "/actuator/paxos"))["cluster"].get("log")
-        if not log or log == _NO_LOG:
-            raise HostError("it knows no log yet", is_refusal=True)
-        return str(log)
 
     def demote(self, role: Role, host: str) -> None:
         """Makes a host the last that is asked."""

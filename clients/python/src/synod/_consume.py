@@ -7,7 +7,7 @@ from typing import Generic, TypeVar
 
 from ._append import Append, Move, check_name, encode
 from ._cluster import ClosedError, logger
-from ._errors import ConflictError, NotSubmittedError, SynodError, UnknownOutcomeError
+from ._errors import ConflictError, NotSubmittedError, SynodError, UnavailableError, UnknownOutcomeError
 from ._follow import Following
 from ._history import Entry
 from ._position import Position, instance_of, place_of
@@ -82,7 +82,10 @@ class Consuming(Generic[T]):
         await self._run(checked_step)
 
     async def _run(self, step: Callable[[Entry[T]], Awaitable[Append[T] | None]]) -> None:
-        self._stored, self._handled = await self.position(), None
+        try:
+            self._stored, self._handled = await self._load(), None
+        except ClosedError:
+            return
         following = self._following = Following(self._session, self._streams, self._stored or "earliest", None)
         pace = Pace(monotonic())
         try:
@@ -101,6 +104,17 @@ class Consuming(Generic[T]):
             except SynodError as unstored:
                 error.add_note(f"The consumer's position could not be stored: {unstored!r}")
             raise
+
+    async def _load(self) -> Position | None:
+        """Like `position`, but outlasts an outage, as the rest of a run does."""
+        reader = Reader(self._session.cluster, (), lambda: self._is_closed)
+        while True:
+            try:
+                return await self._session.bridge.run(reader.consumer(self._name))
+            except UnavailableError as error:
+                if error.is_lasting:
+                    raise
+                logger.warning("The consumer %r cannot read its position, and keeps trying: %s", self._name, error)
 
     async def _handle(
         self, entry: Entry[T], step: Callable[[Entry[T]], Awaitable[Append[T] | None]], pace: Pace

@@ -79,6 +79,14 @@ class HostError(Exception):
         """Whether the call has certainly had no effect."""
 
 
+class OutdatedHostError(HostError):
+    """A host has written an append, but is too old to name the log."""
+
+    def __init__(self) -> None:
+        super().__init__("the append is written, but its position needs a host of Synod 0.4.0 or later")
+        self.is_lasting = True
+
+
 _PASSING_REFUSALS = {"overloaded", "not-submitted", "no-quorum", "stopped", "doubted", "unavailable"}
 _ERRORS: dict[str, type[SynodError]] = {
     "conflict": ConflictError,
@@ -88,13 +96,11 @@ _ERRORS: dict[str, type[SynodError]] = {
     **dict.fromkeys(["bad-request", "bad-idempotency-key", "too-large", "key-of-another-value"], InvalidRequestError),
     **dict.fromkeys(["too-many-consumers", "not-upgraded"], InvalidRequestError),
 }
-# An outcome of /ws/submit names these problems without a detail.
-_DETAILS = {"too-large": "the append has more bytes than paxos.limits.value-bytes-max allows (too-large)"}
 
 
 def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError:
     """Returns the error for a problem's type, given the members of a problem document or of an outcome."""
-    message = f"{members['detail']} ({problem})" if "detail" in members else _DETAILS.get(problem, problem)
+    message = f"{members['detail']} ({problem})" if "detail" in members else problem
     if problem not in _ERRORS:
         return HostError(message, is_refusal=problem in _PASSING_REFUSALS)
     error = _ERRORS[problem](message)
@@ -102,6 +108,15 @@ def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError
     if isinstance(error, ConflictError):
         error.conflicts = tuple(_conflict(members["logId"], one) for one in members["conflicts"])
     return error
+
+
+def placed(place: Mapping[str, Any], offset: int = 0) -> tuple[str, int, int]:
+    """Returns the log, instance and index of an outcome. Raises `HostError` if only a repeat can tell them all."""
+    if "logId" not in place:
+        raise OutdatedHostError
+    if place["index"] is None:
+        raise HostError("no learner has told the position")
+    return place["logId"], place["instance"], place["index"] + offset
 
 
 def _conflict(log: str, members: Mapping[str, Any]) -> Conflict:

@@ -8,7 +8,7 @@ from typing import Any, Generic, TypeVar
 from ._cluster import ClosedError, logger
 from ._errors import UnavailableError
 from ._history import Entry, Page, decode
-from ._position import Position
+from ._position import Position, instance_of
 from ._reader import Reader, Start, check_start
 from ._session import Session
 
@@ -17,6 +17,8 @@ T = TypeVar("T")
 _WAIT_SECONDS = 1.0
 _DOUBT_SECONDS = 1.5
 """After so long without progress a follower asks for the end of the log, which a cut-off learner cannot tell."""
+_STALE_SECONDS = 5.0
+"""Longer than a failover takes."""
 
 
 class Following(Generic[T]):
@@ -36,12 +38,14 @@ class Following(Generic[T]):
         self._values: deque[dict[str, Any]] = deque()
         self._page: Page | None = None
         self._progress_at = 0.0
+        self._page_at = 0.0
         self._has_caught_up = False
 
     @property
     def is_current(self) -> bool:
-        if self._has_caught_up:
-            return True
+        return monotonic() - self._page_at < _STALE_SECONDS and (self._has_caught_up or self._has_reached_end())
+
+    def _has_reached_end(self) -> bool:
         end, page = self._end, self._page
         return (
             not self._values and page is not None and end is not None and page.next.log == end.log and page.next >= end
@@ -69,7 +73,7 @@ class Following(Generic[T]):
         return decode(self._session.codec, after.log, raw)
 
     async def _tell_if_current(self) -> None:
-        if self.is_current and not self._has_caught_up:
+        if not self._has_caught_up and self._has_reached_end():
             self._has_caught_up = True
             if self._on_current:
                 await self._session.bridge.resolve(self._on_current())
@@ -86,11 +90,19 @@ class Following(Generic[T]):
                 raise
             logger.warning("A follower cannot read, and keeps trying: %s", error)
             return
-        self._page = page
+        if self._has_caught_up and self._has_fallen_behind(page):
+            self._has_caught_up = False
+            self._end = Position(page.next.log, page.last_instance + 1, 0)
+        self._page, self._page_at = page, monotonic()
         self._start = page.next
         self._values.extend(page.values)
         if not page.values:
             self.next = page.next
+
+    def _has_fallen_behind(self, page: Page) -> bool:
+        # A busy log grows while a page is made, so even a fast reader reaches only the end that the page before saw.
+        is_short = self._page is not None and instance_of(page.next) <= self._page.last_instance
+        return is_short or not self.is_current
 
     async def _next_page(self) -> Page:
         if self._end is None or monotonic() - self._progress_at > _DOUBT_SECONDS:

@@ -48,6 +48,7 @@ class Page:
 
     values: list[dict[str, Any]]
     next: Position
+    last_instance: int
 
 
 def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:

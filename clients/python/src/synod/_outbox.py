@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ._append import VALUES_MAX, Encoded, append_json
-from ._errors import HostError, NotSubmittedError, SynodError, UnavailableError, UnknownOutcomeError, error_of
+from ._errors import HostError, NotSubmittedError, SynodError, UnavailableError, UnknownOutcomeError, error_of, placed
 from ._position import Position
 
 _BATCH_CHARS_MAX = 256 << 10
@@ -110,7 +110,7 @@ class Outbox:
             tickets.append(self.waiting.popleft())
         return tickets
 
-    def on_outcomes(self, log: str, outcomes: list[Mapping[str, Any]]) -> None:
+    def on_outcomes(self, outcomes: list[Mapping[str, Any]]) -> None:
         """Takes a frame of outcomes. Raises `HostError` if a batch has to be sent again."""
         trouble = None
         for outcome in outcomes:
@@ -120,15 +120,15 @@ class Outbox:
                     continue
                 if "problem" in outcome:
                     trouble = self._on_problem(number, error_of(outcome["problem"], outcome)) or trouble
-                elif outcome["index"] is None:
-                    # A repeat under the same key is answered with the whole position.
-                    trouble = HostError("no learner has told the position")
-                else:
-                    self._on_written(number, log, outcome["instance"], outcome["index"] + offset)
+                    continue
+                try:
+                    self._on_written(number, *placed(outcome, offset))
+                except HostError as error:
+                    trouble = error
         if trouble:
             raise trouble
 
-    def on_frame_refused(self, error: SynodError) -> None:
+    def on_frame_refused(self, error: SynodError | HostError) -> None:
         """Takes the reason for which a service has closed the connection after it answered all earlier frames."""
         if self.in_flight:
             self._on_problem(min(self.in_flight), error)

@@ -11,11 +11,9 @@ from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import ConnectionClosed
 
 from ._cluster import Cluster, cancel, logger
-from ._errors import HostError, InvalidRequestError, SynodError, UnavailableError
+from ._errors import HostError, OutdatedHostError, SynodError, UnavailableError, error_of
 from ._outbox import Outbox
 
-LOG_TRUST_SECONDS = 1.0
-"""For how long after a decision a host is taken to be in the same log. A restore takes longer."""
 _TICK_SECONDS = 0.1
 _PATIENCE_TICKS_MIN = 10
 _PATIENCE_TICKS_MAX = 80
@@ -35,6 +33,8 @@ class Pipeline:
         """How many connections have failed since the last outcome."""
         self._troubles: dict[str, None] = {}
         """Why they have failed, each reason once."""
+        self._outdated: set[str] = set()
+        """The hosts that are too old. They are asked again when no other host serves, as they may be upgraded."""
 
     def wake(self) -> None:
         """Says that the outbox has new appends."""
@@ -45,8 +45,8 @@ class Pipeline:
         while True:
             seconds = await self._await_work() - monotonic()
             try:
-                host, log, socket = await self._cluster.ask(
-                    "appends", self._open, seconds=seconds, discard=lambda link: link[2].transport.abort()
+                host, socket = await self._cluster.ask(
+                    "appends", self._open, seconds=seconds, discard=lambda link: link[1].transport.abort()
                 )
             except SynodError as error:
                 # An error before the deadline is one that waiting does not cure, such as a wrong token.
@@ -54,13 +54,16 @@ class Pipeline:
                 if is_late and self._troubles:
                     error = UnavailableError(f"{error}; before that, {'; '.join(self._troubles)}")
                 self._outbox.give_up(monotonic() if is_late else math.inf, error)
+                self._outdated.clear()
                 continue
             try:
-                await self._serve(host, log, socket)
+                await self._serve(socket)
             except (HostError, SynodError) as error:
                 self._troubles[f"{host}: {error}"] = None
                 logger.info("Appends leave %s: %s", host, error)
                 self._cluster.demote("appends", host)
+                if isinstance(error, OutdatedHostError):
+                    self._outdated.add(host)
             else:
                 continue
             finally:
@@ -75,13 +78,15 @@ class Pipeline:
             await self._has_work.wait()
         return deadline
 
-    async def _open(self, host: str) -> tuple[str, str, ClientConnection]:
-        return host, await self._cluster.log_of(host), await self._cluster.open(host, self._path)
+    async def _open(self, host: str) -> tuple[str, ClientConnection]:
+        if host in self._outdated:
+            raise OutdatedHostError
+        return host, await self._cluster.open(host, self._path)
 
-    async def _serve(self, host: str, log: str, socket: ClientConnection) -> None:
+    async def _serve(self, socket: ClientConnection) -> None:
         self._outbox.on_connected()
         self._silent_ticks = 0
-        parts = [self._send(socket), self._receive(host, log, socket), self._watch()]
+        parts = [self._send(socket), self._receive(socket), self._watch()]
         tasks = [asyncio.create_task(part) for part in parts]
         try:
             done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -100,23 +105,18 @@ class Pipeline:
                     break
             await self._may_send.wait()
 
-    async def _receive(self, host: str, log: str, socket: ClientConnection) -> None:
-        trusted_until = 0.0
+    async def _receive(self, socket: ClientConnection) -> None:
         while True:
             try:
                 outcomes = json.loads(await socket.recv())["outcomes"]
             except ConnectionClosed as closed:
                 if closed.rcvd and closed.rcvd.code in (CloseCode.INVALID_DATA, CloseCode.MESSAGE_TOO_BIG):
-                    self._outbox.on_frame_refused(InvalidRequestError(f"the append is refused: {closed.rcvd.reason}"))
+                    problem = "too-large" if closed.rcvd.code == CloseCode.MESSAGE_TOO_BIG else "bad-request"
+                    self._outbox.on_frame_refused(error_of(problem, {"detail": closed.rcvd.reason}))
                     return
                 raise HostError(f"the connection has ended: {closed}") from None
             self._silent_ticks = 0
-            if monotonic() > trusted_until and any("instance" in outcome for outcome in outcomes):
-                trusted_until = monotonic() + LOG_TRUST_SECONDS
-                if await self._cluster.log_of(host) != log:
-                    # The positions may be of either log. A repeat is answered with those of the new one.
-                    raise HostError("it has changed to another log")
-            self._outbox.on_outcomes(log, outcomes)
+            self._outbox.on_outcomes(outcomes)
             self._failures = 0
             self._troubles.clear()
             self._may_send.set()

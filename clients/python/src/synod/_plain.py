@@ -1,5 +1,6 @@
 """The plain API, whose calls block."""
 
+import atexit
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from types import TracebackType
@@ -40,6 +41,8 @@ class Log(Generic[T]):
 
     def __init__(self, connection: str, codec: Codec[T], timeout: float) -> None:
         self._session = Session(connection, codec, timeout, self._start_thread)
+        # The loop's thread is a daemon, and would end with the appends that are still under way.
+        atexit.register(self.close)
 
     def _start_thread(self) -> LoopThread:
         self._thread = LoopThread()
@@ -62,8 +65,7 @@ class Log(Generic[T]):
         After the log's timeout, the call raises `NotSubmittedError` or `UnknownOutcomeError`.
         """
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
-        writer = self._session.writer
-        return writer.outcome_blocking(writer.put_blocking(encode(self._session.codec, append), is_awaited=True))
+        return self._session.writer.outcome_blocking(self._put(append, is_awaited=True))
 
     def submit(
         self,
@@ -75,8 +77,11 @@ class Log(Generic[T]):
     ) -> "Receipt":
         """Like `append`, but does not wait for the outcome. It blocks only while too many appends have none."""
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
-        writer = self._session.writer
-        return Receipt(writer, writer.put_blocking(encode(self._session.codec, append), is_awaited=False))
+        return Receipt(self._session.writer, self._put(append, is_awaited=False))
+
+    def _put(self, append: Append[T], *, is_awaited: bool) -> Ticket:
+        self._thread.require_own_process()
+        return self._session.writer.put_blocking(encode(self._session.codec, append), is_awaited=is_awaited)
 
     def flush(self) -> None:
         """Waits until all earlier appends have an outcome, and raises the first failure that no receipt has raised."""
@@ -98,6 +103,9 @@ class Log(Generic[T]):
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
+        atexit.unregister(self.close)
+        if self._thread.is_forked():
+            return
         try:
             with suppress(ClosedError):
                 self._thread.block_on(self._session.close(error))
@@ -160,7 +168,7 @@ class Follower(Iterator[Entry[T]]):
 
     @property
     def is_current(self) -> bool:
-        """Whether the follower has caught up. It is false again after no host has answered for the log's timeout."""
+        """Whether the follower has caught up. It turns false when it falls behind, or has no answer for 5 s."""
         return self._following.is_current
 
     @property

@@ -68,7 +68,7 @@ class Reader:
                     raise HostError("it is changing to another log")
             elif page["lastInstance"] + 1 < instance_of(end):
                 raise HostError("it is behind")
-            return Page(page["values"], position_at(page["logId"], page["next"]))
+            return Page(page["values"], position_at(page["logId"], page["next"]), page["lastInstance"])
 
         return await self._cluster.ask(
             "reads",

@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+import os
 import threading
 from collections.abc import Awaitable, Coroutine
 from typing import Any, TypeVar, cast
@@ -19,6 +20,7 @@ class LoopThread:
         self.loop = asyncio.new_event_loop()
         self._lock = threading.Lock()
         self._is_stopped = False
+        self._process = os.getpid()
         self._thread = threading.Thread(target=self._serve, name="synod", daemon=True)
         self._thread.start()
 
@@ -30,6 +32,14 @@ class LoopThread:
         self.loop.run_until_complete(self.loop.shutdown_asyncgens())
         self.loop.close()
 
+    def is_forked(self) -> bool:
+        """Returns whether this process has inherited the loop without its thread, so that a call would never end."""
+        return os.getpid() != self._process
+
+    def require_own_process(self) -> None:
+        if self.is_forked():
+            raise InvalidRequestError("a forked process cannot use its parent's log, and must connect by itself")
+
     def stop(self) -> None:
         with self._lock:
             if not self._is_stopped:
@@ -38,6 +48,9 @@ class LoopThread:
         self._thread.join()
 
     def block_on(self, work: Coroutine[Any, Any, R]) -> R:
+        if self.is_forked():
+            work.close()
+            self.require_own_process()
         with self._lock:
             if self._is_stopped:
                 work.close()

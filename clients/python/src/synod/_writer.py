@@ -4,14 +4,15 @@ import asyncio
 import copy
 import math
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from time import monotonic
+from typing import Any
 
 from ._append import Encoded, append_json
 from ._cluster import ClosedError, Cluster, cancel, logger
-from ._errors import HostError, SynodError, UnavailableError, UnknownOutcomeError
+from ._errors import HostError, SynodError, UnavailableError, UnknownOutcomeError, placed
 from ._outbox import Outbox, Ticket, final_error
-from ._pipeline import LOG_TRUST_SECONDS, Pipeline
+from ._pipeline import Pipeline
 from ._position import Position
 
 _APPENDS_MAX = 16_384
@@ -32,7 +33,6 @@ class Writer:
         self._pipeline_task: asyncio.Task[None] | None = None
         self._posts: set[asyncio.Task[None]] = set()
         self._post_turns = asyncio.Semaphore(_POSTS_MAX)
-        self._trusted_logs: dict[str, tuple[str, float]] = {}
         self._room_turn = asyncio.Lock()
         self._settled = asyncio.Event()
         # This guards the fields below, and tells threads of outcomes.
@@ -134,8 +134,20 @@ class Writer:
         with self._changed:
             self._is_wake_due = False
         if self._pipeline_task is None:
-            self._pipeline_task = self._loop.create_task(self._run_pipeline())
+            self._pipeline_task = self._start(self._run_pipeline())
         self._pipeline.wake()
+
+    def _start(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+        task = self._loop.create_task(work)
+        task.add_done_callback(self._report_if_abandoned)
+        return task
+
+    def _report_if_abandoned(self, task: asyncio.Task[None]) -> None:
+        # Apart from `close`, only the end of the event loop cancels these tasks.
+        if task.cancelled() and not self.is_closing:
+            self.refuse_more()
+            if self._open:
+                logger.error("The log was not closed, and %d appends are left without an outcome", len(self._open))
 
     async def _run_pipeline(self) -> None:
         while True:
@@ -164,7 +176,7 @@ class Writer:
         self._settle(tickets)
 
     def _start_post(self, ticket: Ticket, key: str) -> None:
-        task = self._loop.create_task(self._post(ticket, key))
+        task = self._start(self._post(ticket, key))
         self._posts.add(task)
         task.add_done_callback(self._posts.discard)
 
@@ -175,22 +187,13 @@ class Writer:
 
         async def attempt(host: str) -> Position:
             nonlocal open_attempts
-            log, trusted_until = self._trusted_logs.get(host, ("", 0.0))
-            if monotonic() > trusted_until:
-                log = await self._cluster.log_of(host)
             open_attempts += 1
             try:
                 place = await self._cluster.post(host, "/api/appends", body, key)
             except (HostError, SynodError) as error:
                 open_attempts -= isinstance(error, SynodError) or error.is_refusal
                 raise
-            if place["index"] is None:
-                raise HostError("no learner has told the position")
-            if (now := monotonic()) > trusted_until:
-                if await self._cluster.log_of(host) != log:
-                    raise HostError("it has changed to another log")
-                self._trusted_logs[host] = log, now + LOG_TRUST_SECONDS
-            return Position(log, place["instance"], place["index"])
+            return Position(*placed(place))
 
         try:
             async with self._post_turns:

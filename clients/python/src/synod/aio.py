@@ -171,7 +171,7 @@ class Follower(AsyncIterator[Entry[T]]):
 
     @property
     def is_current(self) -> bool:
-        """Whether the follower has caught up. It is false again after no host has answered for the log's timeout."""
+        """Whether the follower has caught up. It turns false when it falls behind, or has no answer for 5 s."""
         return self._following.is_current
 
     @property
