@@ -20,6 +20,7 @@ final class Entries implements LogFeed.Consumer {
     private String logText = log.toString();
     private Instant time = Instant.EPOCH;
     private Labels labels = Labels.NONE;
+    private boolean isComplete = true;
 
     Entries() {
         this(null);
@@ -35,6 +36,15 @@ final class Entries implements LogFeed.Consumer {
 
     ArrayDeque<StreamEntry<byte[]>> all() {
         return all;
+    }
+
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    @Override
+    public void dropped() {
+        isComplete = false;
     }
 
     @Override

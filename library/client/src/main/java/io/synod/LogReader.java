@@ -60,6 +60,15 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
                 : next == null ? null : Position.of(feed.log(), next.instance(), next.index());
     }
 
+    /**
+     * Returns false if this reader was to begin at the earliest value or at a time, and retention had dropped values
+     * that it would have got. The answer is known once {@link #position} is not null. Learners of Synod 0.3.0 and
+     * earlier do not tell a reader, so with those the answer is always true.
+     */
+    public boolean isComplete() {
+        return entries.isComplete();
+    }
+
     /** Returns the next entry as {@link #poll} does, together with the value's time, streams and headers. */
     public @Nullable StreamEntry<T> pollEntry(Duration wait) throws InterruptedException {
         long deadline = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);

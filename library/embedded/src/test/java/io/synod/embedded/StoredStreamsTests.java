@@ -9,6 +9,7 @@ import io.synod.Codec;
 import io.synod.History;
 import io.synod.Log;
 import io.synod.LogGoneException;
+import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.Synod;
@@ -106,6 +107,13 @@ class StoredStreamsTests {
             late.append(Append.of("freed").to("seat").ifUnchanged(rest)).join();
             assertThat(late.stream("seat").read(rest.next()).values()).containsExactly("freed");
             assertThat(members.call(0, "/api/consumers", null).body()).contains("\"retained\":false");
+            try (LogReader<String> all = log.stream("seat").followAll();
+                    LogReader<String> later = log.stream("seat").follow(rest.next())) {
+                assertThat(all.iterator().next().value()).isEqualTo("freed");
+                assertThat(all.isComplete()).isFalse();
+                assertThat(later.iterator().next().value()).isEqualTo("freed");
+                assertThat(later.isComplete()).isTrue();
+            }
         }
     }
 }

@@ -25,6 +25,7 @@ public final class LogFeed implements AutoCloseable {
 
     private static final byte VALUES = 1;
     private static final byte TIMED_VALUES = 2;
+    private static final byte DROPPED = 3;
 
     /** Takes the values in their order during a {@link #read}. */
     public interface Consumer {
@@ -39,6 +40,9 @@ public final class LogFeed implements AutoCloseable {
         default void labeled(long instance, int index, LabeledValue value) {
             value(instance, index, ByteBuffer.wrap(value.value().toByteArray()));
         }
+
+        /** Says that the feed was to begin with values that retention has dropped (rule T10). */
+        default void dropped() {}
 
         /** Names the log that the next values are of. */
         default void log(LogId log) {}
@@ -299,6 +303,9 @@ public final class LogFeed implements AutoCloseable {
 
     private boolean give(ByteBuffer frame, Consumer consumer) {
         byte kind = frame.get();
+        if (kind == DROPPED) {
+            consumer.dropped();
+        }
         if (!hasValues(kind)) {
             return false;
         }
