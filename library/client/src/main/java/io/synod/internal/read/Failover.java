@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 public final class Failover<L> {
 
+    private static final int PAUSED = 1_013;
     private static final int OTHER_LOG = 4_409;
     private static final int GONE = 4_410;
     private static final int HTTP_OTHER_LOG = 409;
@@ -40,10 +41,11 @@ public final class Failover<L> {
     private int learner;
     private long retryMillis = RETRY_MILLIS_MIN;
 
-    /** These learners lack what follows. The next two fields say since when, and what the last of them said. */
+    /** These learners lack what follows. The next fields say since when, and when and how that was last said. */
     private final Set<L> lacking = new LinkedHashSet<>();
 
     private long lackingNanos;
+    private long refusedNanos;
     private String lack = "";
 
     /** The reader knows that more follows this position, and so many learners in a row have not brought it. */
@@ -215,12 +217,21 @@ public final class Failover<L> {
                     lackingNanos = nowNanos;
                 }
                 lacking.add(choose(all));
+                refusedNanos = nowNanos;
                 lack = end.reason();
                 if (lacking.containsAll(all)) {
                     throw new Failure.LogGone("no learner has the log from " + from + " on: " + lack);
                 }
             }
             default -> {
+                if (end.code() == PAUSED && stalledAt != null) {
+                    // A learner that is cut off closes before onRead would find it stalled.
+                    stalls++;
+                }
+                if (nowNanos - refusedNanos > LACKING_NANOS_MAX) {
+                    // The reader has since stayed with a learner, on a quiet log, so the others must be asked anew.
+                    lacking.clear();
+                }
                 if (isLacking() && nowNanos - lackingNanos > LACKING_NANOS_MAX) {
                     throw new Failure.LogGone("no learner that answers has the log from " + from + " on: " + lack);
                 }

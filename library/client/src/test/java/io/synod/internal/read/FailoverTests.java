@@ -122,6 +122,43 @@ class FailoverTests {
         assertThatThrownBy(() -> refuseAndStall(MINUTE + SECOND)).isInstanceOf(Failure.LogGone.class);
     }
 
+    /** One learner refuses. The other accepts the position, and closes before it could count as stalled. */
+    private void refuseAndPause(boolean isBehind, long nanos) {
+        failover.onEnded(GONE, ALL, "7:0", nanos);
+        failover.onValues();
+        assertThat(failover.onRead(isBehind, ALL, "7:0", nanos)).isFalse();
+        failover.onEnded(new Disconnection(1_013, "it is cut off"), ALL, "7:0", nanos + SECOND);
+    }
+
+    @Test
+    void aReaderThatIsBehindGivesUpWhenOneLearnerLacksWhatFollowsAndTheOtherIsCutOff() {
+        for (long second = 0; second <= 60; second++) {
+            refuseAndPause(true, second * SECOND);
+        }
+
+        assertThatThrownBy(() -> refuseAndPause(true, MINUTE + SECOND)).isInstanceOf(Failure.LogGone.class);
+    }
+
+    @Test
+    void aReaderThatIsCurrentOutlastsAClusterWithoutAQuorum() {
+        for (long second = 0; second < 200; second++) {
+            refuseAndPause(false, second * SECOND);
+        }
+
+        assertThat(failover.isLacking()).isFalse();
+    }
+
+    @Test
+    void aRefusalOfLongAgoDoesNotEndTheReaderOfAQuietLog() {
+        failover.onStalled(ALL, "7:0", 0);
+        failover.onEnded(new Disconnection(409, "another log"), ALL, "7:0", 0);
+        failover.onValues();
+
+        failover.onEnded(BROKEN, ALL, "7:0", 60 * MINUTE);
+
+        assertThat(failover.isLacking()).isFalse();
+    }
+
     @Test
     void aStalledLearnerThatGoesOnEndsTheLack() {
         refuseAndStall(0);
