@@ -60,6 +60,9 @@ final class MemberChecks {
     private @Nullable RefusedException ofPlace(Place place, Membership next, long nowNanos) {
         NodeId node = place.node();
         if (node.equals(self)) {
+            if (place.isAlias()) {
+                return null;
+            }
             // If the cluster has only one proposer, a second one must be added before the first can change its address.
             // Otherwise no leader would be left to tell the other nodes of the new address.
             return new RefusedException(node + " leads, so it still runs at its old address: "

@@ -201,7 +201,8 @@ final class MembershipChanges {
         List<NodeId> heard = new ArrayList<>();
         for (MembershipChange.Place place : places) {
             int id = place.node().id();
-            boolean moves = !place.address().isEmpty() && place.node().type().hosts(RoleType.ACCEPTOR)
+            boolean moves = !place.address().isEmpty() && !place.isAlias()
+                    && place.node().type().hosts(RoleType.ACCEPTOR)
                     && present.acceptors().stream()
                             .anyMatch(member -> member.id() == id && !member.address().equals(place.address()));
             StorageId store = moves ? election.storeOf(id, nowNanos) : StorageId.UNKNOWN;

@@ -208,6 +208,19 @@ public final class PeerDirectory implements AutoCloseable {
         return entry == null ? null : entry.address;
     }
 
+    /**
+     * Returns whether an address resolves to the one at which a node is reached now. Unlike the other methods, this one
+     * may block for as long as the resolver does.
+     */
+    public boolean isAlias(NodeId node, PeerAddress other) {
+        InetSocketAddress present = address(node);
+        try {
+            return present != null && present.equals(other.resolve(resolver));
+        } catch (UnknownHostException ignored) {
+            return false;
+        }
+    }
+
     /** Returns all peers, sorted by type and id. */
     public List<Peer> peers() {
         return sorted(entries.values().stream());

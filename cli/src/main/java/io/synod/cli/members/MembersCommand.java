@@ -46,7 +46,8 @@ import tools.jackson.databind.node.ObjectNode;
                 + "started. A new acceptor must have an empty data directory.",
         "\"remove ROLE ID\" removes a member, and stops its process once that is safe. If the member runs elsewhere, "
                 + "you may switch it off when the command returns.",
-        "\"move ROLE ID HOST:PORT\" tells the cluster a member's new address.",
+        "\"move ROLE ID HOST:PORT\" tells the cluster a member's new address. A running member can get another name "
+                + "for its present address.",
         "\"replace ROLE ID\" starts a local process that replaces the member, whether the member is dead or alive. "
                 + "With HOST:PORT it uses a process that you started. After synod init --add, HOST alone is enough.",
         "\"lead ID\" makes the leader hand over to the proposer or replica with that id."

@@ -33,8 +33,14 @@ public record MembershipChange(
      *     configuration
      * @param http a learner's HTTP address as {@code host:port}; empty if each node takes the address from its own
      *     configuration
+     * @param isAlias whether the address is known to be another name for the address at which the node runs now
      */
-    public record Place(NodeId node, String address, String http) {
+    public record Place(NodeId node, String address, String http, boolean isAlias) {
+
+        /** Creates a place that is not known to be an alias. */
+        public Place(NodeId node, String address, String http) {
+            this(node, address, http, false);
+        }
 
         /** Returns the exception that refuses a change because the node has not yet answered from this address. */
         public RefusedException notHeard() {

@@ -121,7 +121,7 @@ public final class ServerNode implements AutoCloseable {
             parts.add(new AcceptorPart(core, acceptor));
         }
         if (proposer != null) {
-            parts.add(new ProposerPart(core, proposer));
+            parts.add(new ProposerPart(core, proposer, transport.peers()));
         }
         if (learner != null) {
             parts.add(new LearnerPart(core, learner, calls));

@@ -17,6 +17,7 @@ import io.synod.runtime.EventLoop;
 import io.synod.runtime.LoopUnavailableException;
 import io.synod.runtime.Node;
 import io.synod.udp.PeerAddress;
+import io.synod.udp.PeerDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -63,11 +64,13 @@ public final class MemberCalls {
     private final EventLoop loop;
     private final Node node;
     private final Proposer proposer;
+    private final PeerDirectory peers;
 
-    MemberCalls(EventLoop loop, Node node, Proposer proposer) {
+    MemberCalls(EventLoop loop, Node node, Proposer proposer, PeerDirectory peers) {
         this.loop = loop;
         this.node = node;
         this.proposer = proposer;
+        this.peers = peers;
     }
 
     /**
@@ -128,7 +131,8 @@ public final class MemberCalls {
                 loop.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
         if (!notMoved.isEmpty()) {
             return new Attempt(0, new RefusedException(notMoved.getFirst()
-                    + " still runs at its old address: stop it there, and start it at the new address first"));
+                    + " still runs at its old address, and the new one is no other name of that address: stop it there,"
+                    + " and start it at the new address first"));
         }
         while (true) {
             boolean isLast = System.nanoTime() - endNanos > 0;
@@ -153,12 +157,14 @@ public final class MemberCalls {
         }
     }
 
-    private static List<Place> places(@Nullable String text) {
+    private List<Place> places(@Nullable String text) {
         List<Place> places = new ArrayList<>();
         for (String one : named(text)) {
             int equals = one.indexOf('=');
-            String address = equals < 0 ? "" : PeerAddress.parse(one.substring(equals + 1).strip()).toString();
-            places.add(new Place(NodeId.parse(equals < 0 ? one : one.substring(0, equals)), address, ""));
+            PeerAddress address = equals < 0 ? null : PeerAddress.parse(one.substring(equals + 1).strip());
+            NodeId member = NodeId.parse(equals < 0 ? one : one.substring(0, equals));
+            places.add(address == null ? new Place(member, "", "")
+                    : new Place(member, address.toString(), "", peers.isAlias(member, address)));
         }
         return places;
     }

@@ -23,6 +23,7 @@ import io.synod.proposer.ProposerSettings;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.OutputSink;
+import io.synod.udp.PeerDirectory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -41,11 +42,11 @@ public final class ProposerPart implements RolePart {
     private final MemberCalls members;
     private final LeaderCalls leader;
 
-    public ProposerPart(NodeCore core, Proposer role) {
+    public ProposerPart(NodeCore core, Proposer role, PeerDirectory peers) {
         this.probe = new ProposerProbe(role);
         this.statusLogger =
                 new ProposerStatusLogger(core.description().id(), core.statusLog(ProposerStatusLogger.class));
-        this.members = new MemberCalls(core.loop(), core.node(), role);
+        this.members = new MemberCalls(core.loop(), core.node(), role, peers);
         this.leader = new LeaderCalls(core.loop(), role, core.description().timing().leaderTimeout());
     }
 
