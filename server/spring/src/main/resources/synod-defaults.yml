@@ -77,7 +77,7 @@ management:
             order: down, up, unknown
         readiness:
           include: readinessState, loop, transport, storage, removal
-        # For the readiness probe of Kubernetes, by which it counts whom it may disrupt: also down while an acceptor is out or rejoins.
+        # For the readiness probe of Kubernetes, by which it counts whom it may disrupt: up only for a member that votes and has caught up.
         member:
           include: readinessState, loop, transport, storage, removal, membership
   health:

@@ -1,13 +1,18 @@
 package io.synod.health;
 
 import io.synod.cluster.RetentionLimits;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
     /** A learner counts as behind if it lacks more than this many instances. */
-    private static final int LAG_INSTANCES_MAX = 2_000;
+    public static final int LAG_INSTANCES_MAX = 2_000;
 
     /** Returns the members that host the given role. */
     public List<ServiceReport> with(RoleType role) {
@@ -101,6 +106,29 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
      */
     public int neededToGoOn() {
         return Math.max(quorums.phase1(), quorums.phase2());
+    }
+
+    /**
+     * Says why a member must keep running until another member is back; null if it may stop. A member may always stop
+     * if the cluster could never spare it, or if its role does not work as it is. Waiting would not help then.
+     */
+    public @Nullable String needOf(NodeId node) {
+        return Stream.of(needOf(node, RoleType.ACCEPTOR, neededToGoOn(), ServiceReport::votes),
+                needOf(node, RoleType.PROPOSER, 1, proposer -> proposer.runs() && proposer.ready()),
+                needOf(node, RoleType.LEARNER, 1,
+                        learner -> learner.runs() && learner.whyStopped().isEmpty() && !isBehind(learner)))
+                .filter(need -> !need.isEmpty()).findFirst().orElse(null);
+    }
+
+    private String needOf(NodeId node, RoleType role, int needed, Predicate<ServiceReport> works) {
+        List<ServiceReport> working = with(role).stream().filter(works).toList();
+        int enough = role == RoleType.ACCEPTOR ? quorums.phase2() : needed;
+        if (with(role).size() <= needed || working.size() > needed || working.size() < enough
+                || working.stream().noneMatch(one -> one.type() == node.type() && one.id() == node.id())) {
+            return "";
+        }
+        return "too few " + role.name().toLowerCase(Locale.ROOT) + "s would work, because the cluster lacks "
+                + with(role).stream().filter(works.negate()).map(ServiceReport::name).collect(Collectors.joining(", "));
     }
 
     /**

@@ -261,6 +261,24 @@ class VerdictTests {
     }
 
     @Test
+    void aMemberIsNeededOnlyWhileItsRoleWorksWithNothingToSpare() {
+        assertThat(needed()).isEmpty();
+        out("acceptor-0");
+        silent("proposer-1");
+        set("learner-0", "delivered", 1);
+        assertThat(needed()).containsExactly("acceptor-1", "acceptor-2", "learner-1", "proposer-0");
+        assertThat(report().needOf(NodeId.parse("acceptor-2"))).endsWith("lacks acceptor-0");
+        silent("acceptor-1");
+        assertThat(needed()).containsExactly("learner-1", "proposer-0");
+        views.remove("proposer-1");
+        assertThat(needed()).containsExactly("learner-1");
+    }
+
+    private List<String> needed() {
+        return views.keySet().stream().filter(name -> report().needOf(NodeId.parse(name)) != null).toList();
+    }
+
+    @Test
     void nothingRunsOrAnswers() {
         String[] all = views.keySet().toArray(String[]::new);
         down(all);

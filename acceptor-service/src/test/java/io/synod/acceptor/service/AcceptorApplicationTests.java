@@ -44,13 +44,13 @@ class AcceptorApplicationTests {
         assertThat(answer.body()).contains("\"type\":\"urn:synod:problem:" + type + "\"", words);
     }
 
-    /** Otherwise all acceptors of a new cluster would count as disrupted. */
+    /** It may have lost its store, or may not be added yet, so a rolling update must not count on it. */
     @Test
-    void anAcceptorThatWaitsForTheOthersIsReadyAndAMember() throws Exception {
+    void anAcceptorThatWaitsForTheOthersIsReadyAndNoMemberYet() throws Exception {
         assertThat(send(HttpRequest.newBuilder(), "/actuator/health/readiness").statusCode()).isEqualTo(200);
         HttpResponse<String> member = send(HttpRequest.newBuilder(), "/actuator/health/member");
-        assertThat(member.statusCode()).as(member.body()).isEqualTo(200);
-        assertThat(member.body()).contains("\"membership\":{\"status\":\"UP\"}");
+        assertThat(member.statusCode()).as(member.body()).isEqualTo(503);
+        assertThat(member.body()).contains("waits for acceptor 1, acceptor 2");
     }
 
     /** ISO 8601, so that logs of several hosts and days can be put beside each other. */

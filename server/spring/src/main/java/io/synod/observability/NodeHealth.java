@@ -124,11 +124,11 @@ public final class NodeHealth {
     }
 
     /**
-     * Component {@code membership}: whether the cluster can count on this node. An acceptor that lost what it knew does
-     * not vote until it has rejoined; one whose log is not formed yet only waits for the others, as they do for it.
+     * Component {@code membership}: whether the cluster can count on this node, because its roles are members, its
+     * acceptor votes, and its learner has caught up.
      */
     public static HealthIndicator membership(NodeViews views) {
-        return () -> upWithout(views.absences());
+        return () -> upWithout(views.shortcomings());
     }
 
     /**

@@ -42,6 +42,12 @@ final class AcceptorProbe implements RoleProbe<AcceptorView> {
         };
     }
 
+    /** An acceptor also forms while it is not added yet, and while nobody has told it that it has lost its store. */
+    @Override
+    public @Nullable String pending(AcceptorView view) {
+        return view.status() == Status.FORMING ? words(view) : null;
+    }
+
     @Override
     public @Nullable String removal(AcceptorView view) {
         return view.removed();

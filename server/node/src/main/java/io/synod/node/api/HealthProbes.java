@@ -46,7 +46,7 @@ public final class HealthProbes {
         boolean isUp = switch (group) {
             case "liveness" -> NodeProblems.ofLiveness(node).isEmpty();
             case "readiness" -> NodeProblems.ofReadiness(node).isEmpty();
-            case "member" -> NodeProblems.ofMember(node).isEmpty();
+            case "member" -> NodeProblems.ofMember(node).isEmpty() && node.views().shortcomings().isEmpty();
             default -> throw ProblemException.notFound(ProblemType.NOT_FOUND,
                     "the groups of health are liveness, readiness and member");
         };

@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.health.ClusterReport;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerView;
 import io.synod.node.status.Condition;
@@ -14,6 +15,8 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
 
     private final Learner learner;
     private final Quorums quorums;
+    /** Once this is true, neither a burst of values nor the loss of the quorum makes all learners unready together. */
+    private volatile boolean hasCaughtUp;
 
     LearnerProbe(Learner learner, Quorums quorums) {
         this.learner = learner;
@@ -27,12 +30,25 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
 
     @Override
     public LearnerView view(long nowNanos) {
-        return learner.view(nowNanos);
+        LearnerView view = learner.view(nowNanos);
+        hasCaughtUp = (view.state() == LearnerView.State.CURRENT || view.state() == LearnerView.State.BEHIND)
+                && (hasCaughtUp || view.gapInstances() <= ClusterReport.LAG_INSTANCES_MAX && hearsQuorum(view));
+        return view;
+    }
+
+    /** The number of acceptors may have changed since the quorums were configured. */
+    private boolean hearsQuorum(LearnerView view) {
+        int acceptors = view.acceptors().size();
+        return speaking(view) >= (acceptors == quorums.acceptors() ? quorums.phase2() : acceptors / 2 + 1);
+    }
+
+    private static long speaking(LearnerView view) {
+        return view.acceptors().stream().filter(LearnerView.AcceptorView::speaks).count();
     }
 
     @Override
     public Condition quorum(LearnerView view) {
-        long speaking = view.acceptors().stream().filter(LearnerView.AcceptorView::speaks).count();
+        long speaking = speaking(view);
         String known = speaking + " of " + view.acceptors().size() + " acceptors answer";
         return switch (view.state()) {
             case STARTING, CURRENT, BEHIND, CATCHING_UP ->
@@ -51,6 +67,12 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
     @Override
     public @Nullable String absence(LearnerView view) {
         return removal(view);
+    }
+
+    @Override
+    public @Nullable String pending(LearnerView view) {
+        return hasCaughtUp ? null : "has not caught up: it has delivered " + view.delivered() + " of " + view.known()
+                + " instances that it knows of; " + quorum(view).text();
     }
 
     /** A learner that has delivered nothing is not removed: it waits to be added, and must be ready for that. */

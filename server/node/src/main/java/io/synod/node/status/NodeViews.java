@@ -125,6 +125,13 @@ public final class NodeViews {
         return collect(NodeViews::absence);
     }
 
+    /** Returns for each role why it is absent, or what it still lacks; empty while the cluster can count on all. */
+    public Map<RoleType, String> shortcomings() {
+        Map<RoleType, String> said = collect(NodeViews::pending);
+        said.putAll(absences());
+        return said;
+    }
+
     /** Returns a description for each role that was removed from the cluster; empty while no role was removed. */
     public Map<RoleType, String> removals() {
         return collect(NodeViews::removal);
@@ -146,6 +153,11 @@ public final class NodeViews {
     @SuppressWarnings("unchecked")
     private static <V> @Nullable String absence(RoleProbe<V> probe, Object view) {
         return probe.absence((V) view);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <V> @Nullable String pending(RoleProbe<V> probe, Object view) {
+        return probe.pending((V) view);
     }
 
     @SuppressWarnings("unchecked")

@@ -31,6 +31,14 @@ public interface RoleProbe<V> {
     }
 
     /**
+     * Returns what a role that is not {@linkplain #absence absent} still lacks before the cluster can count on it; null
+     * if it lacks nothing. Any thread may call it.
+     */
+    default @Nullable String pending(V view) {
+        return null;
+    }
+
+    /**
      * Describes the removal of a role that has a store of the log but is no longer a member; returns null for any other
      * role. Any thread may call it.
      */

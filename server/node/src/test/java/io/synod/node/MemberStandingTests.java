@@ -1,0 +1,76 @@
+package io.synod.node;
+
+import static io.synod.node.InProcessCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.node.problem.ProblemException;
+import io.synod.node.proposer.MemberCalls;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
+import io.synod.udp.PeerAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks when the cluster can count on a member, and that a running member can get another name. */
+class MemberStandingTests {
+
+    private static final List<String> REPLICAS = List.of("replica-0", "replica-1", "replica-2");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aReplicaCountsOnceItHasCaughtUpAndStillDoesWithoutAQuorum() throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory, Map.of(NodeType.REPLICA, 3))) {
+            cluster.submit(5);
+            until(() -> cluster.node("replica-0").views().shortcomings().isEmpty());
+            cluster.stop("replica-1");
+            cluster.stop("replica-2");
+            until(() -> !Objects.requireNonNull(cluster.node("replica-0").views().quorums().get(RoleType.LEARNER)).ok());
+            assertThat(cluster.node("replica-0").views().shortcomings()).isEmpty();
+
+            cluster.stop("replica-0");
+            cluster.start("replica-0");
+            until(() -> cluster.node("replica-0").views().shortcomings().containsKey(RoleType.LEARNER));
+
+            cluster.start("replica-1");
+            until(() -> cluster.node("replica-0").views().shortcomings().isEmpty());
+        }
+    }
+
+    @Test
+    void aRunningReplicaTakesAnotherNameOfItsAddressAndNoOtherAddress() throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory, Map.of(NodeType.REPLICA, 3))) {
+            cluster.submit(5);
+            assertThatThrownBy(() -> move(cluster, "replica-1=localhost:9")).isInstanceOf(ProblemException.class)
+                    .hasMessageContaining("still runs at its old address");
+
+            int leader = leader(cluster).members().leader();
+            for (String replica : List.of(REPLICAS.get(leader), REPLICAS.get((leader + 1) % REPLICAS.size()))) {
+                PeerAddress address = Objects.requireNonNull(
+                        cluster.node(replica).core().description().cluster().addresses().get(NodeId.parse(replica)));
+                String alias = "localhost:" + address.port();
+                move(cluster, replica + "=" + alias);
+                cluster.submit(5);
+                assertThat(leader(cluster).members().acceptors()).anyMatch(one -> alias.equals(one.address()));
+            }
+        }
+    }
+
+    private static void move(InProcessCluster cluster, String place) throws InterruptedException {
+        int number = leader(cluster).change(place, null, null, null, null, _ -> {}).number();
+        until(() -> leader(cluster).members().number() == number && leader(cluster).members().waitsFor() == null);
+    }
+
+    private static MemberCalls leader(InProcessCluster cluster) {
+        List<MemberCalls> all = REPLICAS.stream().map(name -> cluster.node(name).proposer().members()).toList();
+        until(() -> all.stream().anyMatch(calls -> calls.members().leads()));
+        return all.stream().filter(calls -> calls.members().leads()).findFirst().orElseThrow();
+    }
+}
