@@ -89,7 +89,8 @@ final class SubmitTally {
             case NOT_SENT -> opened
                     ? "the values before it were not delivered before the deadline, or the cluster has changed to"
                             + " another log"
-                    : "the cluster did not open a session before the deadline; 'synod status' says what runs";
+                    : "the cluster did not open a session before the deadline; 'synod status' says what runs,"
+                            + " and whether this client's keys are out of date";
             case QUEUE_FULL -> "too many values waited at the client";
             case NOT_RUNNING -> "the client has stopped";
             case SESSION_ENDED -> "its session ended first";

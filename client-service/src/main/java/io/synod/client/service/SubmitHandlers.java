@@ -196,7 +196,9 @@ final class SubmitHandlers {
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
             case NOT_SENT -> notSubmitted(reason.name(),
-                    "It could not be sent before the deadline, or the cluster has changed to another log.");
+                    "It could not be sent before the deadline, or the cluster has changed to another log. A cluster"
+                            + " does not answer while it has no quorum, cannot be reached, or has other keys than this"
+                            + " service.");
             case NOT_RUNNING -> notSubmitted(reason.name(), "This client does not run: " + detail);
             case CONFLICT -> notSubmitted(reason.name(), "A condition does not hold.");
             case SESSION_ENDED -> notSubmitted(reason.name(), "The client's session ended before it was delivered.");

@@ -98,7 +98,8 @@ public sealed class Failure extends RuntimeException {
             case NO_LEADER -> untilDeadline("no proposer led");
             case OVERLOADED -> untilDeadline("proposers or acceptors had no room");
             case NOT_SENT -> "it could not be sent before the deadline, or the cluster has changed to another log;"
-                    + " the value is not in the log";
+                    + " the value is not in the log. A cluster does not answer while it has no quorum, cannot be"
+                    + " reached, or has other keys than this client";
             case SESSION_ENDED -> untilDeadline("the session ended");
             case MALFORMED ->
                     untilDeadline("the proposers did not understand this library; it may be newer than they are");

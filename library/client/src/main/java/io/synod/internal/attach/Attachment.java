@@ -37,12 +37,20 @@ public record Attachment(Supplier<ClientSettings> settings, Function<Role, Clien
      */
     public static Attachment to(ClusterFile cluster) {
         ServiceCalls calls = cluster.calls(null);
+        KeyCheck keys = new KeyCheck(cluster, calls,
+                text -> System.getLogger(KeyCheck.class.getName()).log(System.Logger.Level.WARNING, text));
         return new Attachment(() -> {
             Duration deadline = cluster.time("paxos.client.deadline");
             ClientSettings settings = cluster.clientSettings();
             settings = settings.withLearner(BufferSizes.ofThisHeap().fit(settings.learner()));
             return deadline == null ? settings : settings.withDeadlineNanos(deadline.toNanos());
-        }, role -> ClientNode.of(cluster, role), Learners.of(cluster, calls), temporaryDirectory(),
-                calls::closeClient);
+        }, role -> {
+            ClientNode node = ClientNode.of(cluster, role);
+            node.addOutputs(keys::onOutput);
+            return node;
+        }, Learners.of(cluster, calls), temporaryDirectory(), () -> {
+            keys.close();
+            calls.closeClient();
+        });
     }
 }

@@ -248,6 +248,7 @@ final class CopyWatch {
         if (hangs) {
             return "the command at " + entries.position() + " has not returned";
         }
-        return awaitsEndOfOtherLog() ? "the cluster has changed to another log" : "nobody answered";
+        return awaitsEndOfOtherLog() ? "the cluster has changed to another log"
+                : "nobody answered (the cluster has no quorum, cannot be reached, or has other keys than this client)";
     }
 }

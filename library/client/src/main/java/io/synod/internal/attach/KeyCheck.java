@@ -1,0 +1,96 @@
+package io.synod.internal.attach;
+
+import io.synod.client.ClientOutput;
+import io.synod.client.RefusalReason;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.ConfigurationException;
+import io.synod.cluster.KeyFile;
+import io.synod.cluster.KeySource;
+import io.synod.cluster.PaxosProperties;
+import io.synod.cluster.ServiceCalls;
+import io.synod.submission.Workers;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds out whether a client gets no answer because its key is out of date. Nodes never answer a datagram that they
+ * cannot open, because anybody could have sent it. So the check asks a learner over HTTP, with the client's token, for
+ * the fingerprints of its keys. Thread-safe.
+ */
+final class KeyCheck implements AutoCloseable {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Pattern FINGERPRINTS = Pattern.compile("\"fingerprints\":\\[(\"[^]]+)]");
+
+    private final ClusterFile cluster;
+    private final ServiceCalls calls;
+    private final Consumer<String> warn;
+    private final Workers thread = new Workers("synod-question", 1);
+    private final AtomicLong dueNanos = new AtomicLong(System.nanoTime());
+    private volatile boolean closed;
+
+    /** @param warn is told that the cluster does not take the client's key, at most once a minute */
+    KeyCheck(ClusterFile cluster, ServiceCalls calls, Consumer<String> warn) {
+        this.cluster = cluster;
+        this.calls = calls;
+        this.warn = warn;
+    }
+
+    /** Begins a check if an output of the client says that nobody has answered. Never blocks. */
+    void onOutput(Object output) {
+        if (output instanceof ClientOutput.Unknown
+                || output instanceof ClientOutput.Refused refused && refused.reason() == RefusalReason.NOT_SENT) {
+            long due = dueNanos.get();
+            long now = System.nanoTime();
+            if (now - due >= 0 && dueNanos.compareAndSet(due, now + PAUSE_NANOS)) {
+                thread.execute(this::check);
+            }
+        }
+    }
+
+    private void check() {
+        for (PeerAddress learner : cluster.learnerAddresses()) {
+            Matcher theirs = FINGERPRINTS.matcher(closed ? "" : stateOf(learner));
+            if (theirs.find()) {
+                compare(learner, theirs.group(1));
+                return;
+            }
+        }
+    }
+
+    private String stateOf(PeerAddress learner) {
+        try {
+            return new String(calls.call(learner, "/actuator/paxos", null, ANSWER_MAX).body(), StandardCharsets.UTF_8);
+        } catch (IOException ignored) {
+            // The value's own failure says that nobody answers.
+            return "";
+        }
+    }
+
+    private void compare(PeerAddress learner, String fingerprints) {
+        try {
+            KeySource keys = cluster.keys();
+            if (keys == null || KeyFile.fingerprints(keys.ring()).stream().noneMatch(fingerprints::contains)) {
+                warn.accept("The cluster drops this client's datagrams, because " + learner + " accepts none of the"
+                        + " client's keys. They are out of date, or those of another cluster: "
+                        + PaxosProperties.KEY_FILE + " must name the present client keys");
+            }
+        } catch (ConfigurationException e) {
+            warn.accept("The cluster does not answer, and this client's keys cannot be read: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        thread.endThreads();
+    }
+}
