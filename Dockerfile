@@ -23,6 +23,7 @@ WORKDIR /opt/synod
 COPY --from=build /libraries/ ./
 COPY --from=build /programs/ ./
 COPY deploy/docker/ bin/
+RUN ln -s /opt/synod/bin/synod /usr/local/bin/synod
 
 # The flags of the JVM, to be replaced as a whole; SYNOD_JAVA_OPTS adds to them, comes later and so wins. They are those
 # of the launcher, but that the heap is a share of the container's memory, whose rest the acceptor's store needs, too.

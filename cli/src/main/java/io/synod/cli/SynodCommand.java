@@ -5,6 +5,7 @@ import io.synod.cli.backup.RecoverCommand;
 import io.synod.cli.backup.RestoreCommand;
 import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.keys.TokenCommand;
+import io.synod.cli.kubernetes.SecretsCommand;
 import io.synod.cli.load.BenchCommand;
 import io.synod.cli.load.KclientCommand;
 import io.synod.cli.load.LearnerCommand;
@@ -73,8 +74,8 @@ public final class SynodCommand implements Runnable {
             ObjectsCommand.class,
             RejoinCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
-            KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class, RunCommand.class,
-            CompletionCommand.class, VersionCommand.class, HelpCommand.class);
+            KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class,
+            SecretsCommand.class, RunCommand.class, CompletionCommand.class, VersionCommand.class, HelpCommand.class);
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs

@@ -21,7 +21,7 @@ final class Elsewhere {
 
     @Option(names = "--cluster", paramLabel = "FILE",
             description = "a file that names one or more members of a cluster started elsewhere; the cluster's "
-                    + "services must be running")
+                    + "services must be running (environment: " + ClusterOption.VARIABLE + ")")
     private @Nullable Path file;
 
     @Option(names = "--token-file", paramLabel = "FILE",
@@ -36,6 +36,7 @@ final class Elsewhere {
      * @throws CommandFailure if the options do not go together
      */
     boolean isGiven(CommandSpec command, List<String> onlyHere, List<String> onlyElsewhere) {
+        file = ClusterOption.file(file, command.commandLine().getParseResult().hasMatchedOption("--data"));
         for (String option : file == null ? onlyElsewhere : onlyHere) {
             if (command.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new CommandFailure(ExitStatus.USAGE,

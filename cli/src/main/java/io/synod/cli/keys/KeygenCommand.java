@@ -138,11 +138,7 @@ public final class KeygenCommand implements Callable<Integer> {
         KeyRing ring = ofCluster("--file", target);
         RotationStep step = taken.rotation();
         requireTurn(step, ring, target);
-        KeyRing next = switch (step) {
-            case ADD -> added(ring.sending(), target);
-            case PROMOTE -> KeyRing.of(ring.keys().getLast(), ring.sending());
-            case RETIRE -> KeyRing.of(ring.sending());
-        };
+        KeyRing next = id == null ? step.take(ring) : added(ring.sending(), target);
         SecretFile.replace(target, KeyFile.text(next));
         report(target, next);
     }

@@ -2,6 +2,7 @@ package io.synod.cli.keys;
 
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
+import java.security.SecureRandom;
 
 /**
  * A step of a rotation. A file of keys allows one of them at a time, and tells which only by its keys:
@@ -17,7 +18,7 @@ import io.synod.protocol.seal.SealKey;
  * <p>Of two keys the newer is the one whose id is among the {@value #LATER_IDS} that come after the other's, counted
  * round: 1 comes after 255. There are twice as many other ids, so of any two one is the newer.
  */
-enum RotationStep {
+public enum RotationStep {
     ADD("--add"),
     PROMOTE("--promote"),
     RETIRE("--retire");
@@ -39,11 +40,21 @@ enum RotationStep {
     }
 
     /** Returns the step that a ring allows. */
-    static RotationStep next(KeyRing ring) {
+    public static RotationStep next(KeyRing ring) {
         if (ring.keys().size() < KeyRing.KEYS_MAX) {
             return ADD;
         }
         return isLater(ring.sending().id(), ring.keys().getLast().id()) ? RETIRE : PROMOTE;
+    }
+
+    /** Returns the ring after this step, which must be {@linkplain #next next}. An added key gets the next id. */
+    public KeyRing take(KeyRing ring) {
+        SealKey sending = ring.sending();
+        return switch (this) {
+            case ADD -> KeyRing.of(sending, SealKey.draw(idAfter(sending.id(), 1), new SecureRandom()));
+            case PROMOTE -> KeyRing.of(ring.keys().getLast(), sending);
+            case RETIRE -> KeyRing.of(sending);
+        };
     }
 
     /** Returns whether an id is one that a newer key has. */

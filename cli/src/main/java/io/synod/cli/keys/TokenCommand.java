@@ -60,15 +60,20 @@ public final class TokenCommand implements Callable<Integer> {
         return ExitStatus.OK.code();
     }
 
+    /** Returns a new random token. */
+    public static String draw() {
+        byte[] bytes = new byte[BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
     /**
      * Draws a token, writes it to a new file, and returns its entry for the configuration.
      *
      * @throws CommandFailure if the name is wrong, or the file exists
      */
     public static String create(String name, HttpRole role, Path file) {
-        byte[] bytes = new byte[BYTES];
-        new SecureRandom().nextBytes(bytes);
-        String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        String token = draw();
         String entry = new HttpToken(name, role, HttpToken.hashOf(token)).entry();
         try {
             HttpToken.parse("NAME", entry);

@@ -42,7 +42,7 @@ public final class RejoinCommand implements Callable<Integer> {
 
     /** What can be told to rejoin. */
     enum Role {
-        acceptor
+        acceptor, replica
     }
 
     @Spec
@@ -52,7 +52,7 @@ public final class RejoinCommand implements Callable<Integer> {
     @Mixin
     private ClusterOption cluster = new ClusterOption();
 
-    @Parameters(index = "0", paramLabel = "acceptor", description = "The role, which is always acceptor.")
+    @Parameters(index = "0", paramLabel = "ROLE", description = "acceptor or replica.")
     private Role role = Role.acceptor;
 
     @Parameters(index = "1", paramLabel = "ID", description = "The id of the acceptor (or replica).")

@@ -14,6 +14,9 @@ import picocli.CommandLine.Option;
 /** Which cluster a command talks to: one that was started here, or one that a file made elsewhere describes. */
 public final class ClusterOption {
 
+    /** The environment variable that stands for {@code --cluster}, unless an option selects a cluster. */
+    public static final String VARIABLE = "SYNOD_CLUSTER";
+
     private static final String FILE = "cluster.properties";
     private static final Pattern COMMAND = Pattern.compile("\\./synod (rejoin|recover|status|trim|members|tail)\\b");
 
@@ -27,7 +30,8 @@ public final class ClusterOption {
     @Option(
             names = "--cluster",
             paramLabel = "FILE",
-            description = "A file that names one or more members of a cluster started elsewhere.")
+            description = "A file that names one or more members of a cluster started elsewhere (default: "
+                    + VARIABLE + ").")
     @Nullable
     Path file;
 
@@ -40,7 +44,7 @@ public final class ClusterOption {
 
     /** Reads the file, or takes the usual cluster where nobody named one and none was started here. */
     public ClusterFile read() {
-        Path given = file;
+        Path given = file();
         Path directory = data;
         if (given != null && directory != null) {
             throw new CommandFailure(ExitStatus.USAGE,
@@ -113,12 +117,23 @@ public final class ClusterOption {
 
     /** Returns a text whose commands name a cluster file, where they were written for a cluster on this host. */
     public static String hint(String text, Path file) {
-        return COMMAND.matcher(text).replaceAll("synod $1 --cluster " + Matcher.quoteReplacement(file.toString()));
+        return COMMAND.matcher(text).replaceAll(file.equals(file(null, false)) ? "synod $1"
+                : "synod $1 --cluster " + Matcher.quoteReplacement(file.toString()));
     }
 
     /** The file that names a cluster started elsewhere; null for a cluster of this host. */
     public @Nullable Path file() {
-        return file;
+        return file(file, data != null);
+    }
+
+    /**
+     * Returns the file that {@code --cluster} names, or else the environment; null for a cluster of this host.
+     *
+     * @param hasData whether {@code --data} is given
+     */
+    public static @Nullable Path file(@Nullable Path option, boolean hasData) {
+        String variable = System.getenv(VARIABLE);
+        return option != null || hasData || variable == null || variable.isBlank() ? option : Path.of(variable);
     }
 
     /** The file of the token for HTTP; null if no option names one. */
@@ -128,7 +143,7 @@ public final class ClusterOption {
 
     /** Whether a file names the cluster, which was started elsewhere then. */
     public boolean isElsewhere() {
-        return file != null;
+        return file() != null;
     }
 
     /** How the services of the cluster are called over HTTP. */

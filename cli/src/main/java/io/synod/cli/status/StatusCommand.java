@@ -11,7 +11,9 @@ import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Pause;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
+import io.synod.health.ClusterReport;
 import io.synod.health.Verdict;
+import io.synod.protocol.NodeId;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,7 +52,8 @@ public final class StatusCommand implements Callable<Integer> {
     private final DataOption data = new DataOption();
 
     @Option(names = "--cluster", paramLabel = "FILE",
-            description = "a file that names one or more members of a cluster started elsewhere")
+            description = "a file that names one or more members of a cluster started elsewhere (environment: "
+                    + ClusterOption.VARIABLE + ")")
     private @Nullable Path file;
 
     @Option(names = "--token-file", paramLabel = "FILE",
@@ -68,6 +71,11 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--ready", description = "only report whether the cluster takes values")
     private boolean ready;
 
+    @Option(names = "--ok-to-stop", paramLabel = "NODE",
+            description = "only report whether the cluster goes on working without a member, such as replica-1; the "
+                    + "exit status is 0 if so, and 3 if that member must wait for another")
+    private @Nullable String spared;
+
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
     private CommandSpec spec;
@@ -76,6 +84,11 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        file = ClusterOption.file(file, spec.commandLine().getParseResult().hasMatchedOption("--data"));
+        String node = spared;
+        if (node != null) {
+            return tellWhetherSpared(node).code();
+        }
         if (ready) {
             if (watch != null) {
                 throw new CommandFailure(ExitStatus.USAGE, "--ready checks only once, so leave --watch out");
@@ -122,6 +135,27 @@ public final class StatusCommand implements Callable<Integer> {
             return state.lacksMembers() ? state.withMembersOf(http.roster(ClusterFile.read(directory.planFile())))
                     : state;
         };
+    }
+
+    private ExitStatus tellWhetherSpared(String name) {
+        if (ready || watch != null || format != OutputFormat.TEXT) {
+            throw new CommandFailure(ExitStatus.USAGE, "--ok-to-stop goes with none of --ready, --watch and --format");
+        }
+        NodeId node;
+        try {
+            node = NodeId.parse(name);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE, "--ok-to-stop: " + e.getMessage(), e);
+        }
+        ClusterReport report = look().get().report();
+        if (!report.anyRuns()) {
+            throw new CommandFailure(ExitStatus.UNREACHABLE, "no member of the cluster answers");
+        }
+        String need = report.needOf(node);
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(need == null ? node + " may stop" : node + " must not stop yet: " + need);
+        out.flush();
+        return need == null ? ExitStatus.OK : ExitStatus.REFUSED;
     }
 
     private ExitStatus tellWhetherReady() {

@@ -1,0 +1,92 @@
+package io.synod.cli.kubernetes;
+
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cluster.ServiceCalls;
+import io.synod.udp.PeerAddress;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads and creates the secrets of one namespace through the API of Kubernetes. It never changes a secret. */
+final class SecretsApi {
+
+    private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+
+    private final ServiceCalls calls;
+    private final PeerAddress server;
+    private final String path;
+
+    SecretsApi(ServiceCalls calls, PeerAddress server, String namespace) {
+        this.calls = calls;
+        this.server = server;
+        this.path = "/api/v1/namespaces/" + namespace + "/secrets";
+    }
+
+    /**
+     * Returns the API for the namespace of this pod, with the rights of the pod's service account.
+     *
+     * @throws CommandFailure if this process runs in no pod that has the token of its account
+     */
+    static SecretsApi ofThisPod() throws IOException {
+        String host = System.getenv("KUBERNETES_SERVICE_HOST");
+        String port = System.getenv("KUBERNETES_SERVICE_PORT");
+        if (host == null || port == null || !Files.exists(ACCOUNT.resolve("token"))) {
+            throw new CommandFailure(ExitStatus.USAGE, "this command runs in a pod that has the token of a service"
+                    + " account, such as the job of the Helm chart; elsewhere use synod keygen and synod token");
+        }
+        return new SecretsApi(ServiceCalls.of(ACCOUNT.resolve("token"), ACCOUNT.resolve("ca.crt")),
+                new PeerAddress(host, Integer.parseInt(port)), Files.readString(ACCOUNT.resolve("namespace")).strip());
+    }
+
+    /** Returns the manifest of a secret that holds the given files. */
+    static ObjectNode manifest(String name, Map<String, String> files) {
+        ObjectNode secret = JsonMapper.shared().createObjectNode().put("apiVersion", "v1").put("kind", "Secret");
+        secret.putObject("metadata").put("name", name).putObject("labels").put("app.kubernetes.io/part-of", "synod");
+        ObjectNode data = secret.putObject("data");
+        files.forEach((file, text) -> data.put(file, text.getBytes(StandardCharsets.UTF_8)));
+        return secret;
+    }
+
+    /**
+     * Returns the text of a secret's file; null if there is no such secret.
+     *
+     * @throws CommandFailure if the secret lacks the file, or the API refuses
+     */
+    @Nullable
+    String read(String name, String file) throws IOException {
+        ServiceCalls.Answer answer = calls.call(server, path + "/" + name, null, ANSWER_MAX);
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+            return null;
+        }
+        require(HttpURLConnection.HTTP_OK, answer, "read the secret " + name);
+        JsonNode text = JsonMapper.shared().readTree(answer.body()).path("data").path(file);
+        if (!text.isString()) {
+            throw new CommandFailure(ExitStatus.REFUSED, "the secret " + name + " exists, and has no file " + file);
+        }
+        return new String(Base64.getDecoder().decode(text.asString()), StandardCharsets.UTF_8);
+    }
+
+    /** @throws CommandFailure if the API refuses, as it does if the secret exists */
+    void create(String name, Map<String, String> files) throws IOException {
+        require(HttpURLConnection.HTTP_CREATED, calls.call(server, path, manifest(name, files).toString(), ANSWER_MAX),
+                "create the secret " + name);
+    }
+
+    private static void require(int status, ServiceCalls.Answer answer, String what) {
+        if (answer.status() != status) {
+            throw new CommandFailure(ExitStatus.FAILED, "cannot " + what + ": Kubernetes answers " + answer.status()
+                    + " " + new String(answer.body(), StandardCharsets.UTF_8).strip());
+        }
+    }
+}
