@@ -33,6 +33,10 @@ enum Requirement {
     JAVA21("a JDK 21 under /usr/lib/jvm, or where SYNOD_JAVA_21 says"),
     /** Wine, and a JDK for Windows that it runs. */
     WINE("the command wine, and a JDK 21 for Windows with bin/msvcp140.dll where SYNOD_JAVA_WINDOWS says"),
+    /** The command {@code helm}. */
+    HELM("the command helm"),
+    /** A cluster of Kubernetes that has the project's images, and the commands {@code kubectl} and {@code helm}. */
+    KUBERNETES("the commands kubectl and helm, and a cluster's kubeconfig where SYNOD_KUBECONFIG says"),
     /** Rules of the firewall. */
     FIREWALL("root and iptables"),
     /** File systems in files, mounted by this process. */

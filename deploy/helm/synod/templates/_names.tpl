@@ -1,0 +1,73 @@
+{{/* The roles that this release runs, as YAML: for each its name in the cluster, its count and its ports. */}}
+{{- define "synod.roles" -}}
+{{- $prefix := ternary "" (printf "%s-" .Release.Name) .Values.shortNames }}
+{{- if .Values.separateRoles }}
+{{- range $role, $port := dict "proposer" 7600 "acceptor" 7700 "learner" 7800 "client" 7900 }}
+{{ $role }}:
+  role: {{ $role }}
+  name: {{ $prefix }}{{ $role }}
+  count: {{ get $.Values.roles (printf "%ss" $role) }}
+  udp: {{ $port }}
+  http: {{ add $port 1000 }}
+{{- end }}
+{{- else }}
+replica: {role: replica, name: {{ .Release.Name | quote }}, count: {{ .Values.replicas }}, udp: 7500, http: 8500}
+{{- end }}
+{{- end }}
+
+{{/* The role whose pods serve the log, as YAML. */}}
+{{- define "synod.reader" -}}
+{{- get (include "synod.roles" . | fromYaml) (ternary "learner" "replica" .Values.separateRoles) | toYaml }}
+{{- end }}
+
+{{/* What follows the name of a service in its full name, which is the same from every namespace. */}}
+{{- define "synod.domain" -}}
+{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* The UDP addresses of a role's pods. Takes the list (role, what follows the name of the role's service). */}}
+{{- define "synod.addresses" -}}
+{{- $role := index . 0 }}{{ $suffix := index . 1 }}
+{{- range $id := until (int $role.count) }}
+{{- if $id }},{{ end }}{{ $role.name }}-{{ $id }}.{{ $role.name }}{{ $suffix }}:{{ $role.udp }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the list (root, role's name). */}}
+{{- define "synod.image" -}}
+{{- $root := index . 0 }}
+{{- with $root.Values.image.registry }}{{ trimSuffix "/" . }}/{{ end -}}
+synod-{{ index . 1 }}:{{ $root.Values.image.tag | default $root.Chart.AppVersion }}
+{{- end }}
+
+{{/* The labels that all pods of the release have, except the pod that makes the secrets. */}}
+{{- define "synod.labels" -}}
+app.kubernetes.io/part-of: synod
+{{- if not .Values.shortNames }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+{{- end }}
+
+{{/* The labels that select the pods of a role. Takes the list (root, role's name). */}}
+{{- define "synod.selector" -}}
+{{- $root := index . 0 -}}
+app.kubernetes.io/name: {{ index . 1 }}
+{{- if not $root.Values.shortNames }}
+app.kubernetes.io/instance: {{ $root.Release.Name | quote }}
+{{- end }}
+{{- end }}
+
+{{/* The labels of a role's objects and pods. Takes the list (root, role's name). */}}
+{{- define "synod.roleLabels" -}}
+app.kubernetes.io/name: {{ index . 1 }}
+{{ include "synod.labels" (index . 0) }}
+{{- end }}
+
+{{/* The metadata of an object. Takes the list (root, name). */}}
+{{- define "synod.metadata" -}}
+{{- $root := index . 0 -}}
+name: {{ index . 1 }}
+namespace: {{ $root.Release.Namespace }}
+labels:
+  {{- include "synod.labels" $root | nindent 2 }}
+{{- end }}

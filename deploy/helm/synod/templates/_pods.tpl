@@ -1,0 +1,192 @@
+{{/* The fields that every pod has. They meet the Pod Security Standard "restricted". */}}
+{{- define "synod.podFields" -}}
+enableServiceLinks: false
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ . | quote }}
+  {{- end }}
+{{- end }}
+{{- with .Values.nodeSelector }}
+nodeSelector: {{ toJson . }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations: {{ toJson . }}
+{{- end }}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+{{- end }}
+
+{{/* The fields that every container has. Takes the list (root, name of the image's role). */}}
+{{- define "synod.containerFields" -}}
+image: {{ include "synod.image" . | quote }}
+imagePullPolicy: {{ (index . 0).Values.image.pullPolicy }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* The resources of a container that runs only a command. */}}
+{{- define "synod.commandResources" -}}
+resources:
+  requests: {cpu: 50m, memory: 128Mi}
+  limits: {memory: 768Mi}
+{{- end }}
+
+{{/*
+The secrets that a pod mounts, as YAML: the folder under /etc/synod, and the secret's name. Takes the list (root, role's
+name). No pod has both kinds of key, and a client-service does not have the operator's token.
+*/}}
+{{- define "synod.secrets" -}}
+{{- $root := index . 0 }}{{ $role := index . 1 }}{{ $release := $root.Release.Name }}
+{{- if has $role (list "client" "backup") }}
+client: {{ $release }}-client-keys
+{{- else }}
+cluster: {{ $release }}-keys
+{{- end }}
+http: {{ $release }}-http
+{{- if ne $role "client" }}
+operator: {{ $release }}-operator
+{{- end }}
+{{- with $root.Values.tls.secretName }}
+tls: {{ . | quote }}
+{{- end }}
+{{- end }}
+
+{{/* The variables by which the command synod finds the cluster. Takes the list (root, role's name). */}}
+{{- define "synod.commandEnv" -}}
+{{- $secrets := include "synod.secrets" . | fromYaml -}}
+- {name: SYNOD_CLUSTER, value: /etc/synod/members/cluster.properties}
+- {name: SYNOD_TOKEN_FILE, value: /etc/synod/{{ if $secrets.operator }}operator/operator{{ else }}http/cluster{{ end }}.token}
+- {name: PAXOS_SECURITY_KEYFILE, value: /etc/synod/{{ if $secrets.cluster }}cluster/cluster{{ else }}client/client{{ end }}.keys}
+{{- if $secrets.tls }}
+- {name: SYNOD_CA_FILE, value: /etc/synod/tls/ca.crt}
+{{- end }}
+{{- end }}
+
+{{/* Takes the list (root, role's name). */}}
+{{- define "synod.volumeMounts" -}}
+- {name: tmp, mountPath: /tmp}
+- {name: members, mountPath: /etc/synod/members, readOnly: true}
+{{- range $folder, $_ := include "synod.secrets" . | fromYaml }}
+- {name: {{ $folder }}, mountPath: /etc/synod/{{ $folder }}, readOnly: true}
+{{- end }}
+{{- end }}
+
+{{/*
+Takes the list (root, role's name). The mode 288 is 0440, for the pod's group. Whoever has made the tokens by hand may
+keep the operator's token outside the cluster.
+*/}}
+{{- define "synod.volumes" -}}
+- {name: tmp, emptyDir: {}}
+- {name: members, configMap: {name: {{ (index . 0).Release.Name }}-members}}
+{{- range $folder, $secret := include "synod.secrets" . | fromYaml }}
+- {name: {{ $folder }}, secret: {secretName: {{ $secret }}, defaultMode: 288{{ if eq $folder "operator" }}, optional: true{{ end }}}}
+{{- end }}
+{{- end }}
+
+{{/* The template of a service's pods. Takes the list (root, role). */}}
+{{- define "synod.podTemplate" -}}
+{{- $root := index . 0 }}{{ $role := index . 1 }}{{ $of := list $root $role.role }}{{ $values := $root.Values }}
+{{- $scheme := ternary "HTTP" "HTTPS" (empty $values.tls.secretName) -}}
+metadata:
+  labels:
+    {{- include "synod.roleLabels" $of | nindent 4 }}
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/scheme: {{ lower $scheme }}
+    prometheus.io/port: "{{ $role.http }}"
+    prometheus.io/path: /actuator/prometheus
+spec:
+  {{- include "synod.podFields" $root | nindent 2 }}
+  automountServiceAccountToken: false
+  {{- if eq $role.role "client" }}
+  terminationGracePeriodSeconds: 30
+  {{- else }}
+  # A member keeps running for as long as the cluster cannot spare it, up to a week. Otherwise it stops within seconds.
+  terminationGracePeriodSeconds: 604800
+  {{- end }}
+  affinity:
+    podAntiAffinity:
+      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "synod.selector" $of | fromYaml)) }}
+      {{- if and (eq $values.antiAffinity "required") (has $role.role (list "replica" "acceptor")) }}
+      requiredDuringSchedulingIgnoredDuringExecution:
+        {{- list $term | toYaml | nindent 8 }}
+      {{- else }}
+      preferredDuringSchedulingIgnoredDuringExecution:
+        {{- list (dict "weight" 100 "podAffinityTerm" $term) | toYaml | nindent 8 }}
+      {{- end }}
+  containers:
+    - name: {{ $role.role }}
+      {{- include "synod.containerFields" $of | nindent 6 }}
+      ports:
+        - {name: paxos, containerPort: {{ $role.udp }}, protocol: UDP}
+        - {name: http, containerPort: {{ $role.http }}, protocol: TCP}
+      envFrom:
+        - configMapRef: {name: {{ $root.Release.Name }}-cluster}
+      env:
+        {{- if eq $role.role "client" }}
+        - {name: PAXOS_ID, value: "0"}
+        {{- else }}
+        - name: PAXOS_ID
+          valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
+        {{- end }}
+        {{- if $values.shortNames }}
+        - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+        {{- end }}
+        - {name: SERVER_PORT, value: "{{ $role.http }}"}
+        {{- include "synod.commandEnv" $of | nindent 8 }}
+        {{- if $values.tls.secretName }}
+        - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/tls/tls.crt"}
+        - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
+        - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
+        - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/tls/ca.crt"}
+        - {name: SERVER_SSL_BUNDLE, value: server}
+        - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
+        {{- end }}
+        {{- with $values.javaOptions }}
+        - {name: SYNOD_JAVA_OPTS, value: {{ quote . }}}
+        {{- end }}
+        {{- range $name, $value := $values.properties }}
+        {{- /* Helm reads every number of a file as a float, and would print ten million as 1e+07. */}}
+        - name: {{ $name | replace "-" "" | replace "." "_" | upper }}
+          value: {{ ternary (int64 $value) $value (kindIs "float64" $value) | quote }}
+        {{- end }}
+      # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
+      startupProbe:
+        httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
+        periodSeconds: 2
+        timeoutSeconds: 2
+        failureThreshold: 300
+        terminationGracePeriodSeconds: 30
+      livenessProbe:
+        httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
+        periodSeconds: 10
+        timeoutSeconds: 4
+        failureThreshold: 3
+        terminationGracePeriodSeconds: 30
+      readinessProbe:
+        httpGet: {path: /actuator/health/member, port: http, scheme: {{ $scheme }}}
+        periodSeconds: 3
+        timeoutSeconds: 4
+      lifecycle:
+        preStop:
+          exec:
+            command: [/opt/synod/bin/before-stop, {{ $root.Release.Name }}-ready]
+      resources:
+        {{- toYaml $values.resources | nindent 8 }}
+      volumeMounts:
+        - {name: data, mountPath: /var/lib/synod}
+        {{- include "synod.volumeMounts" $of | nindent 8 }}
+  volumes:
+    {{- if has $role.role (list "client" "proposer") }}
+    - {name: data, emptyDir: {}}
+    {{- end }}
+    {{- include "synod.volumes" $of | nindent 4 }}
+{{- end }}

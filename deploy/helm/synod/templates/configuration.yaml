@@ -1,0 +1,36 @@
+{{- $roles := include "synod.roles" . | fromYaml }}
+{{- $forServices := printf ".%s" (include "synod.domain" .) }}{{ $forCommands := $forServices }}
+{{- if .Values.shortNames }}
+{{- /* Kustomize may put these manifests into any namespace. A service fills the placeholder in, but a command cannot. */}}
+{{- $forServices = printf ".${POD_NAMESPACE}.svc.%s" .Values.clusterDomain }}{{ $forCommands = "" }}
+{{- end }}
+# A change of these lists restarts no pod, because a running member takes the members from the log.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "synod.metadata" (list . (printf "%s-cluster" .Release.Name)) | nindent 2 }}
+data:
+  {{- range omit $roles "client" }}
+  PAXOS_CLUSTER_{{ upper .role }}S: {{ include "synod.addresses" (list . $forServices) }}
+  {{- end }}
+  {{- with $roles.client }}
+  PAXOS_LEARNER_CLIENTSERVICES: {{ .name }}{{ $forServices }}:{{ .http }}
+  {{- end }}
+  PAXOS_SECURITY_TOKENSFILE: /etc/synod/http/tokens
+  PAXOS_SECURITY_HTTPTOKENFILE: /etc/synod/http/cluster.token
+---
+# The cluster file for commands and for the Java library.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "synod.metadata" (list . (printf "%s-members" .Release.Name)) | nindent 2 }}
+data:
+  cluster.properties: |
+    {{- range omit $roles "client" }}
+    paxos.cluster.{{ .role }}s={{ include "synod.addresses" (list . $forCommands) }}
+    {{- end }}
+    {{- range $name, $value := .Values.properties }}
+    {{- if regexMatch "^paxos\\.(cluster|quorum|timing|limits)\\." $name }}
+    {{ $name }}={{ ternary (int64 $value) $value (kindIs "float64" $value) }}
+    {{- end }}
+    {{- end }}

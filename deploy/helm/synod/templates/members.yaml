@@ -1,0 +1,51 @@
+{{- $other := ternary .Release.Name (printf "%s-acceptor" .Release.Name) .Values.separateRoles }}
+{{- if and .Release.IsUpgrade (lookup "apps/v1" "StatefulSet" .Release.Namespace $other) }}
+{{- fail "separateRoles cannot be changed, because the new pods would begin an empty log. Install another release, and restore a backup there" }}
+{{- end }}
+{{- range omit (include "synod.roles" . | fromYaml) "client" }}
+{{- $of := list $ .role }}
+---
+# Gives each pod its name, and gives it at once, because members look for each other while they start.
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "synod.metadata" (list $ .name) | nindent 2 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "synod.selector" $of | nindent 4 }}
+  ports:
+    - {name: paxos, port: {{ .udp }}, targetPort: paxos, protocol: UDP}
+    - {name: http, port: {{ .http }}, targetPort: http, protocol: TCP}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "synod.metadata" (list $ .name) | nindent 2 }}
+spec:
+  serviceName: {{ .name }}
+  replicas: {{ .count }}
+  # No member is ready without the others, so all must start together.
+  podManagementPolicy: Parallel
+  # With a partition, a pod that is deleted during an update comes back in the new version.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+  selector:
+    matchLabels:
+      {{- include "synod.selector" $of | nindent 6 }}
+  template:
+    {{- include "synod.podTemplate" (list $ .) | nindent 4 }}
+  {{- if ne .role "proposer" }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $.Values.storage.className }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources: {requests: {storage: {{ $.Values.storage.size }}}}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,61 @@
+{{- define "synod.hook" -}}
+{{- include "synod.metadata" (list . (printf "%s-secrets" .Release.Name)) }}
+annotations:
+  helm.sh/hook: pre-install,pre-upgrade
+  helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+{{- end -}}
+# A job makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
+# volumes do.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "synod.hook" . | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  {{- include "synod.hook" . | nindent 2 }}
+rules:
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [create]
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get]
+    resourceNames:
+      {{- range list "keys" "client-keys" "http" "operator" "application" }}
+      - {{ $.Release.Name }}-{{ . }}
+      {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  {{- include "synod.hook" . | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ .Release.Name }}-secrets}
+subjects:
+  - {kind: ServiceAccount, name: {{ .Release.Name }}-secrets, namespace: {{ .Release.Namespace }}}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "synod.hook" . | nindent 2 }}
+    helm.sh/hook-weight: "1"
+spec:
+  backoffLimit: 3
+  # A job cannot be changed, so it must be gone before manifests with another image are applied.
+  ttlSecondsAfterFinished: 120
+  template:
+    spec:
+      {{- include "synod.podFields" . | nindent 6 }}
+      serviceAccountName: {{ .Release.Name }}-secrets
+      restartPolicy: Never
+      containers:
+        - name: secrets
+          {{- include "synod.containerFields" (list . (include "synod.reader" . | fromYaml).role) | nindent 10 }}
+          command: [synod, secrets, create, {{ .Release.Name | quote }}]
+          terminationMessagePolicy: FallbackToLogsOnError
+          {{- include "synod.commandResources" . | nindent 10 }}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - {name: tmp, emptyDir: {}}

@@ -1,0 +1,21 @@
+{{- $reader := include "synod.reader" . | fromYaml -}}
+# Leads applications and the console to a pod that serves the log.
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "synod.metadata" (list . (printf "%s-api" .Release.Name)) | nindent 2 }}
+spec:
+  selector:
+    {{- include "synod.selector" (list . $reader.role) | nindent 4 }}
+  ports:
+    - {name: http, port: {{ $reader.http }}, targetPort: http, protocol: TCP}
+---
+# Names the pods that are ready and not being deleted. If there is none, a stopping member waits for nothing.
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "synod.metadata" (list . (printf "%s-ready" .Release.Name)) | nindent 2 }}
+spec:
+  clusterIP: None
+  selector:
+    {{- include "synod.labels" . | nindent 4 }}

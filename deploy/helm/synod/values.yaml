@@ -1,0 +1,79 @@
+# How many replicas run. The first install forms the cluster from all of them. Later, a change of this number only starts
+# or stops pods: deploy/kubernetes/README.md says how they become members, and how they leave.
+replicas: 3
+
+# Runs acceptors, proposers, learners and client-services as pods of their own, in place of replicas. It cannot be
+# changed after the first install.
+separateRoles: false
+# How many pods of each role run if the roles are separate.
+roles:
+  acceptors: 3
+  proposers: 2
+  learners: 2
+  clients: 2
+
+image:
+  # Where the images synod-replica, synod-acceptor and so on are, such as registry.example/team. If this is empty, the
+  # nodes must have the images already.
+  registry: ""
+  # By default the chart's version.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # The names of secrets for that registry.
+  pullSecrets: []
+
+# Properties for every service (docs/configuration.md), such as paxos.learner.retention.age: unlimited.
+properties: {}
+# More options for the JVM of every service.
+javaOptions: ""
+
+# For each service. The heap takes 55 % of the limit. Commands that run in the pod need about 150 MB of the rest.
+resources:
+  requests: {cpu: 200m, memory: 768Mi}
+  limits: {memory: 1Gi}
+
+# The volume of each replica, acceptor and learner. It cannot be changed through the chart after the first install.
+storage:
+  size: 10Gi
+  # By default the cluster's default class.
+  className: ""
+
+# With "required", no two replicas or acceptors share a node, so the cluster survives the loss of a node. "preferred"
+# also runs on fewer nodes.
+antiAffinity: preferred
+nodeSelector: {}
+tolerations: []
+
+# The suffix of the names in the cluster's DNS.
+clusterDomain: cluster.local
+
+tls:
+  # A secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. If it is set, HTTP uses TLS.
+  secretName: ""
+
+# Lets a drain take only one pod of each role at a time.
+disruptionBudget:
+  enabled: true
+
+# Admits only the release's own pods, pods with the label synod-access: "true", and Prometheus.
+networkPolicy:
+  enabled: true
+  prometheusNamespace: monitoring
+
+monitoring:
+  # These two need the Prometheus Operator.
+  podMonitor: false
+  alertRules: false
+  # A ConfigMap with the label grafana_dashboard, by which Grafana's sidecar finds dashboards.
+  dashboards: false
+  # More labels for these three, such as the label by which your Prometheus selects monitors and rules.
+  labels: {}
+
+backup:
+  # A PersistentVolumeClaim of yours. If it is set, a CronJob keeps a backup there.
+  claimName: ""
+  schedule: "17 3 * * *"
+
+# Names the workloads of separate roles "acceptor", "learner" and so on, without the release's name, as the manifests in
+# deploy/kubernetes do. The namespace can then hold only one release.
+shortNames: false
