@@ -152,10 +152,10 @@ metadata:
   labels:
     app.kubernetes.io/part-of: synod
 data:
-  PAXOS_CLUSTER_ACCEPTORS: acceptor-0.acceptor.${POD_NAMESPACE}.svc.cluster.local:7700,acceptor-1.acceptor.${POD_NAMESPACE}.svc.cluster.local:7700,acceptor-2.acceptor.${POD_NAMESPACE}.svc.cluster.local:7700
-  PAXOS_CLUSTER_LEARNERS: learner-0.learner.${POD_NAMESPACE}.svc.cluster.local:7800,learner-1.learner.${POD_NAMESPACE}.svc.cluster.local:7800
-  PAXOS_CLUSTER_PROPOSERS: proposer-0.proposer.${POD_NAMESPACE}.svc.cluster.local:7600,proposer-1.proposer.${POD_NAMESPACE}.svc.cluster.local:7600
-  PAXOS_LEARNER_CLIENTSERVICES: client.${POD_NAMESPACE}.svc.cluster.local:8900
+  PAXOS_CLUSTER_ACCEPTORS: acceptor-0.acceptor.${POD_NAMESPACE}.svc:7700,acceptor-1.acceptor.${POD_NAMESPACE}.svc:7700,acceptor-2.acceptor.${POD_NAMESPACE}.svc:7700
+  PAXOS_CLUSTER_LEARNERS: learner-0.learner.${POD_NAMESPACE}.svc:7800,learner-1.learner.${POD_NAMESPACE}.svc:7800
+  PAXOS_CLUSTER_PROPOSERS: proposer-0.proposer.${POD_NAMESPACE}.svc:7600,proposer-1.proposer.${POD_NAMESPACE}.svc:7600
+  PAXOS_LEARNER_CLIENTSERVICES: client.${POD_NAMESPACE}.svc:8900
   PAXOS_SECURITY_TOKENSFILE: /etc/synod/http/tokens
   PAXOS_SECURITY_HTTPTOKENFILE: /etc/synod/http/cluster.token
 ---
@@ -258,7 +258,7 @@ spec:
     - {name: http, port: 8800, targetPort: http, protocol: TCP}
 ---
 # Source: synod/templates/services.yaml
-# Names the pods that are ready and not being deleted. If there is none, a stopping member waits for nothing.
+# Names the voting pods that are ready and not being deleted. If there is none, a stopping member waits for nothing.
 apiVersion: v1
 kind: Service
 metadata:
@@ -269,7 +269,7 @@ metadata:
 spec:
   clusterIP: None
   selector:
-    app.kubernetes.io/part-of: synod
+    app.kubernetes.io/name: acceptor
 ---
 # Source: synod/templates/clients.yaml
 # Client-services are no members, so their number may change at any time.
@@ -350,8 +350,9 @@ spec:
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
-            periodSeconds: 3
+            periodSeconds: 2
             timeoutSeconds: 4
+            failureThreshold: 2
           lifecycle:
             preStop:
               exec:
@@ -366,13 +367,13 @@ spec:
             - {name: data, mountPath: /var/lib/synod}
             - {name: tmp, mountPath: /tmp}
             - {name: members, mountPath: /etc/synod/members, readOnly: true}
-            - {name: client, mountPath: /etc/synod/client, readOnly: true}
+            - {name: keys, mountPath: /etc/synod/client, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
       volumes:
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: client, secret: {secretName: synod-client-keys, defaultMode: 288}}
+        - {name: keys, secret: {secretName: synod-client-keys, defaultMode: 288}}
         - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
 ---
 # Source: synod/templates/members.yaml
@@ -388,8 +389,8 @@ spec:
   replicas: 3
   # No member is ready without the others, so all must start together.
   podManagementPolicy: Parallel
-  # With a partition, a pod that is deleted during an update comes back in the new version.
-  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+  # The null takes away what the API has filled in for another strategy.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels:
       app.kubernetes.io/name: acceptor
@@ -458,8 +459,9 @@ spec:
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
-            periodSeconds: 3
+            periodSeconds: 2
             timeoutSeconds: 4
+            failureThreshold: 2
           lifecycle:
             preStop:
               exec:
@@ -474,13 +476,13 @@ spec:
             - {name: data, mountPath: /var/lib/synod}
             - {name: tmp, mountPath: /tmp}
             - {name: members, mountPath: /etc/synod/members, readOnly: true}
-            - {name: cluster, mountPath: /etc/synod/cluster, readOnly: true}
+            - {name: keys, mountPath: /etc/synod/cluster, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
             - {name: operator, mountPath: /etc/synod/operator, readOnly: true}
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: cluster, secret: {secretName: synod-keys, defaultMode: 288}}
+        - {name: keys, secret: {secretName: synod-keys, defaultMode: 288}}
         - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
         - {name: operator, secret: {secretName: synod-operator, defaultMode: 288, optional: true}}
   volumeClaimTemplates:
@@ -577,8 +579,9 @@ spec:
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
-            periodSeconds: 3
+            periodSeconds: 2
             timeoutSeconds: 4
+            failureThreshold: 2
           lifecycle:
             preStop:
               exec:
@@ -593,13 +596,13 @@ spec:
             - {name: data, mountPath: /var/lib/synod}
             - {name: tmp, mountPath: /tmp}
             - {name: members, mountPath: /etc/synod/members, readOnly: true}
-            - {name: cluster, mountPath: /etc/synod/cluster, readOnly: true}
+            - {name: keys, mountPath: /etc/synod/cluster, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
             - {name: operator, mountPath: /etc/synod/operator, readOnly: true}
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: cluster, secret: {secretName: synod-keys, defaultMode: 288}}
+        - {name: keys, secret: {secretName: synod-keys, defaultMode: 288}}
         - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
         - {name: operator, secret: {secretName: synod-operator, defaultMode: 288, optional: true}}
   volumeClaimTemplates:
@@ -696,8 +699,9 @@ spec:
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
-            periodSeconds: 3
+            periodSeconds: 2
             timeoutSeconds: 4
+            failureThreshold: 2
           lifecycle:
             preStop:
               exec:
@@ -712,14 +716,14 @@ spec:
             - {name: data, mountPath: /var/lib/synod}
             - {name: tmp, mountPath: /tmp}
             - {name: members, mountPath: /etc/synod/members, readOnly: true}
-            - {name: cluster, mountPath: /etc/synod/cluster, readOnly: true}
+            - {name: keys, mountPath: /etc/synod/cluster, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
             - {name: operator, mountPath: /etc/synod/operator, readOnly: true}
       volumes:
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: cluster, secret: {secretName: synod-keys, defaultMode: 288}}
+        - {name: keys, secret: {secretName: synod-keys, defaultMode: 288}}
         - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
         - {name: operator, secret: {secretName: synod-operator, defaultMode: 288, optional: true}}
 ---

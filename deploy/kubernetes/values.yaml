@@ -3,3 +3,5 @@
 separateRoles: true
 shortNames: true
 antiAffinity: required
+# Scripts that were written for 0.3.0 delete the acceptors' pods themselves, and must not meet a rolling update.
+updateStrategy: OnDelete

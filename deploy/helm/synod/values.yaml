@@ -44,6 +44,9 @@ antiAffinity: preferred
 nodeSelector: {}
 tolerations: []
 
+# With OnDelete, a replica or acceptor is updated only when you delete its pod.
+updateStrategy: RollingUpdate
+
 # The suffix of the names in the cluster's DNS.
 clusterDomain: cluster.local
 

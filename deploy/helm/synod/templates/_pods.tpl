@@ -59,6 +59,9 @@ tls: {{ . | quote }}
 {{- end }}
 {{- end }}
 
+{{/* The name of the volume for one of those folders. */}}
+{{- define "synod.volumeName" }}{{ ternary "keys" . (has . (list "cluster" "client")) }}{{ end }}
+
 {{/* The variables by which the command synod finds the cluster. Takes the list (root, role's name). */}}
 {{- define "synod.commandEnv" -}}
 {{- $secrets := include "synod.secrets" . | fromYaml -}}
@@ -75,7 +78,7 @@ tls: {{ . | quote }}
 - {name: tmp, mountPath: /tmp}
 - {name: members, mountPath: /etc/synod/members, readOnly: true}
 {{- range $folder, $_ := include "synod.secrets" . | fromYaml }}
-- {name: {{ $folder }}, mountPath: /etc/synod/{{ $folder }}, readOnly: true}
+- {name: {{ include "synod.volumeName" $folder }}, mountPath: /etc/synod/{{ $folder }}, readOnly: true}
 {{- end }}
 {{- end }}
 
@@ -87,7 +90,7 @@ keep the operator's token outside the cluster.
 - {name: tmp, emptyDir: {}}
 - {name: members, configMap: {name: {{ (index . 0).Release.Name }}-members}}
 {{- range $folder, $secret := include "synod.secrets" . | fromYaml }}
-- {name: {{ $folder }}, secret: {secretName: {{ $secret }}, defaultMode: 288{{ if eq $folder "operator" }}, optional: true{{ end }}}}
+- {name: {{ include "synod.volumeName" $folder }}, secret: {secretName: {{ $secret }}, defaultMode: 288{{ if eq $folder "operator" }}, optional: true{{ end }}}}
 {{- end }}
 {{- end }}
 
@@ -173,8 +176,9 @@ spec:
         terminationGracePeriodSeconds: 30
       readinessProbe:
         httpGet: {path: /actuator/health/member, port: http, scheme: {{ $scheme }}}
-        periodSeconds: 3
+        periodSeconds: 2
         timeoutSeconds: 4
+        failureThreshold: 2
       lifecycle:
         preStop:
           exec:

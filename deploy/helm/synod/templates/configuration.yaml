@@ -1,8 +1,11 @@
 {{- $roles := include "synod.roles" . | fromYaml }}
 {{- $forServices := printf ".%s" (include "synod.domain" .) }}{{ $forCommands := $forServices }}
-{{- if .Values.shortNames }}
-{{- /* Kustomize may put these manifests into any namespace. A service fills the placeholder in, but a command cannot. */}}
-{{- $forServices = printf ".${POD_NAMESPACE}.svc.%s" .Values.clusterDomain }}{{ $forCommands = "" }}
+{{- if and .Values.shortNames (not .Values.tls.secretName) }}
+{{- /*
+Kustomize may put these manifests into any namespace of any domain. A service fills the placeholder in, which a command
+cannot do, and every pod's resolver adds the domain. A certificate needs the full names, though.
+*/}}
+{{- $forServices = ".${POD_NAMESPACE}.svc" }}{{ $forCommands = "" }}
 {{- end }}
 # A change of these lists restarts no pod, because a running member takes the members from the log.
 apiVersion: v1

@@ -1,7 +1,3 @@
-{{- $other := ternary .Release.Name (printf "%s-acceptor" .Release.Name) .Values.separateRoles }}
-{{- if and .Release.IsUpgrade (lookup "apps/v1" "StatefulSet" .Release.Namespace $other) }}
-{{- fail "separateRoles cannot be changed, because the new pods would begin an empty log. Install another release, and restore a backup there" }}
-{{- end }}
 {{- range omit (include "synod.roles" . | fromYaml) "client" }}
 {{- $of := list $ .role }}
 ---
@@ -28,8 +24,13 @@ spec:
   replicas: {{ .count }}
   # No member is ready without the others, so all must start together.
   podManagementPolicy: Parallel
+  {{- if and (eq $.Values.updateStrategy "OnDelete") (has .role (list "replica" "acceptor")) }}
+  # The null takes away what the API has filled in for another strategy.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else }}
   # With a partition, a pod that is deleted during an update comes back in the new version.
   updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+  {{- end }}
   selector:
     matchLabels:
       {{- include "synod.selector" $of | nindent 6 }}

@@ -10,7 +10,7 @@ spec:
   ports:
     - {name: http, port: {{ $reader.http }}, targetPort: http, protocol: TCP}
 ---
-# Names the pods that are ready and not being deleted. If there is none, a stopping member waits for nothing.
+# Names the voting pods that are ready and not being deleted. If there is none, a stopping member waits for nothing.
 apiVersion: v1
 kind: Service
 metadata:
@@ -18,4 +18,4 @@ metadata:
 spec:
   clusterIP: None
   selector:
-    {{- include "synod.labels" . | nindent 4 }}
+    {{- include "synod.selector" (list . (ternary "acceptor" "replica" .Values.separateRoles)) | nindent 4 }}

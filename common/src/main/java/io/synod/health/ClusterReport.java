@@ -110,7 +110,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
     /**
      * Says why a member must keep running until another member is back; null if it may stop. A member may always stop
-     * if the cluster could never spare it, or if its role does not work as it is. Waiting would not help then.
+     * if it does not work, or if the cluster could never spare it. Waiting would not help then. A late answer counts on
+     * the safe side: the member itself may still work, and another member may not.
      */
     public @Nullable String needOf(NodeId node) {
         return Stream.of(needOf(node, RoleType.ACCEPTOR, neededToGoOn(), ServiceReport::votes),
@@ -121,14 +122,15 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     private String needOf(NodeId node, RoleType role, int needed, Predicate<ServiceReport> works) {
-        List<ServiceReport> working = with(role).stream().filter(works).toList();
-        int enough = role == RoleType.ACCEPTOR ? quorums.phase2() : needed;
-        if (with(role).size() <= needed || working.size() > needed || working.size() < enough
-                || working.stream().noneMatch(one -> one.type() == node.type() && one.id() == node.id())) {
+        Map<Boolean, List<ServiceReport>> byIsNode = with(role).stream()
+                .collect(Collectors.partitioningBy(one -> one.type() == node.type() && one.id() == node.id()));
+        List<ServiceReport> others = byIsNode.getOrDefault(false, List.of());
+        if (byIsNode.getOrDefault(true, List.of()).stream().noneMatch(works.or(ServiceReport::late))
+                || others.size() < needed || others.stream().filter(works).count() >= needed) {
             return "";
         }
         return "too few " + role.name().toLowerCase(Locale.ROOT) + "s would work, because the cluster lacks "
-                + with(role).stream().filter(works.negate()).map(ServiceReport::name).collect(Collectors.joining(", "));
+                + others.stream().filter(works.negate()).map(ServiceReport::name).collect(Collectors.joining(", "));
     }
 
     /**

@@ -61,7 +61,9 @@ final class MemberChecks {
         NodeId node = place.node();
         if (node.equals(self)) {
             if (place.isAlias()) {
-                return null;
+                // A host may know itself by a name that nobody else resolves, so another node must try the name.
+                return new RefusedException(node + " leads, and cannot check its own new name: move the leader first,"
+                        + " by 'synod members lead' or by a restart of " + node);
             }
             // If the cluster has only one proposer, a second one must be added before the first can change its address.
             // Otherwise no leader would be left to tell the other nodes of the new address.

@@ -261,7 +261,7 @@ class VerdictTests {
     }
 
     @Test
-    void aMemberIsNeededOnlyWhileItsRoleWorksWithNothingToSpare() {
+    void aWorkingMemberIsNeededWhileTooFewOthersOfItsRoleWork() {
         assertThat(needed()).isEmpty();
         out("acceptor-0");
         silent("proposer-1");
@@ -269,9 +269,9 @@ class VerdictTests {
         assertThat(needed()).containsExactly("acceptor-1", "acceptor-2", "learner-1", "proposer-0");
         assertThat(report().needOf(NodeId.parse("acceptor-2"))).endsWith("lacks acceptor-0");
         silent("acceptor-1");
-        assertThat(needed()).containsExactly("learner-1", "proposer-0");
+        assertThat(needed()).containsExactly("acceptor-2", "learner-1", "proposer-0");
         views.remove("proposer-1");
-        assertThat(needed()).containsExactly("learner-1");
+        assertThat(needed()).containsExactly("acceptor-2", "learner-1");
     }
 
     private List<String> needed() {

@@ -204,9 +204,9 @@ public final class Roster {
         if (keys == null || isPlain) {
             return keys == null && isPlain;
         }
-        List<String> own = KeyFile.fingerprints(keys.ring());
+        String sending = KeyFile.fingerprints(keys.ring()).getFirst();
         return !ring.has("fingerprints")
-                || ring.path("fingerprints").valueStream().anyMatch(print -> own.contains(print.asString("")));
+                || ring.path("fingerprints").valueStream().anyMatch(print -> sending.equals(print.asString("")));
     }
 
     /**

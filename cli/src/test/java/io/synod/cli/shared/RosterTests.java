@@ -151,5 +151,7 @@ class RosterTests {
         assertThat(find(file + ring.forClients().text(), zero.udp()).whyUnheard()).isNull();
         assertThat(find(file + other.forClients().text(), zero.udp()).whyUnheard()).contains("has another key");
         assertThat(find(zero).whyUnheard()).contains("has no key");
+        String stepBehind = SealKey.draw(2, new SecureRandom()).forClients().text() + "," + ring.forClients().text();
+        assertThat(find(file + stepBehind, zero.udp()).whyUnheard()).contains("has another key");
     }
 }

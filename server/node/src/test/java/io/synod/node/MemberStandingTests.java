@@ -52,15 +52,20 @@ class MemberStandingTests {
                     .hasMessageContaining("still runs at its old address");
 
             int leader = leader(cluster).members().leader();
-            for (String replica : List.of(REPLICAS.get(leader), REPLICAS.get((leader + 1) % REPLICAS.size()))) {
-                PeerAddress address = Objects.requireNonNull(
-                        cluster.node(replica).core().description().cluster().addresses().get(NodeId.parse(replica)));
-                String alias = "localhost:" + address.port();
-                move(cluster, replica + "=" + alias);
-                cluster.submit(5);
-                assertThat(leader(cluster).members().acceptors()).anyMatch(one -> alias.equals(one.address()));
-            }
+            assertThatThrownBy(() -> move(cluster, alias(cluster, leader))).hasMessageContaining("move the leader");
+
+            String follower = alias(cluster, (leader + 1) % REPLICAS.size());
+            move(cluster, follower);
+            cluster.submit(5);
+            assertThat(leader(cluster).members().acceptors())
+                    .anyMatch(one -> follower.equals(one.node() + "=" + one.address()));
         }
+    }
+
+    private static String alias(InProcessCluster cluster, int id) {
+        PeerAddress address = Objects.requireNonNull(cluster.node(REPLICAS.get(id)).core().description().cluster()
+                .addresses().get(NodeId.of(NodeType.REPLICA, id)));
+        return REPLICAS.get(id) + "=localhost:" + address.port();
     }
 
     private static void move(InProcessCluster cluster, String place) throws InterruptedException {

@@ -34,6 +34,8 @@ class KubernetesIT {
     void aReleaseKeepsWhatItAcknowledgedThroughItsWholeLife() {
         try (Kubernetes cluster = new Kubernetes(getClass(), "synod"); KubernetesLoad load = new KubernetesLoad()) {
             followTheNotes(cluster, cluster.helm(""));
+            assertThat(cluster.attempt("helm upgrade synod deploy/helm/synod --set separateRoles=true").output())
+                    .contains("would begin an empty log");
             String secrets = cluster.run(SECRETS);
             load.start(cluster);
 
@@ -122,16 +124,20 @@ class KubernetesIT {
     }
 
     private static void runJob(Kubernetes cluster, String name) {
-        cluster.run("kubectl create job " + name + " --from=cronjob/synod-" + name);
-        cluster.await("kubectl get job " + name + " -o jsonpath='{..conditions[*].type}' | grep 'Complete\\|Failed'");
-        assertThat(cluster.run("kubectl get job " + name)).as(cluster.run("kubectl logs job/" + name))
-                .contains("Complete");
+        assertThat(cluster.run("""
+                job="$(kubectl create job "%s-$(date +%%s)" --from=cronjob/synod-%s -o name)"
+                kubectl wait --for=jsonpath='{.status.conditions[0].status}'=True --timeout=1h "$job"
+                kubectl logs "$job"
+                kubectl get "$job" -o jsonpath='ended with {.status.succeeded} success'
+                """.formatted(name, name))).contains("ended with 1 success");
     }
 
     private static void shrink(Kubernetes cluster, KubernetesLoad load) {
         Set<String> before = load.logged();
+        assertThat(cluster.attempt("helm upgrade synod deploy/helm/synod").output()).contains("would stop synod-3");
         cluster.run(SYNOD + "members remove replica 4 --deadline 5m");
         cluster.run(SYNOD + "members remove replica 3 --deadline 5m");
+        cluster.run("kubectl wait --for=condition=Ready=false --timeout=1m pod/synod-3");
         cluster.helm("--set replicas=3");
         cluster.run("kubectl wait --for=delete --timeout=5m pod/synod-3 pod/synod-4");
         load.awaitProgress();
@@ -199,7 +205,7 @@ class KubernetesIT {
             assertThat(cluster.run("kubectl exec acceptor-1 -- synod tail")).contains("\thello\n");
             cluster.await("kubectl exec learner-0 -- synod status | grep Healthy");
             assertThat(cluster.run("kubectl exec learner-0 -- synod members"))
-                    .contains("acceptor-2.acceptor." + cluster.namespace() + ".svc.cluster.local:7700");
+                    .contains("acceptor-2.acceptor." + cluster.namespace() + ".svc:7700");
         }
     }
 }

@@ -104,6 +104,7 @@ class KubernetesTests {
         String role = name.substring(name.indexOf('/') + 1);
 
         assertThat(spec.path("selector")).hasToString("{\"matchLabels\":{\"app.kubernetes.io/name\":\"" + role + "\"}}");
+        assertThat(spec.at("/updateStrategy/type").asText().equals("OnDelete")).isEqualTo(role.equals("acceptor"));
         assertThat(spec.path("serviceName").asText(role)).isEqualTo(role);
         assertThat(spec.path("volumeClaimTemplates").findValues("metadata")).map(JsonNode::toString)
                 .isEqualTo(role.equals("acceptor") || role.equals("learner") ? List.of("{\"name\":\"data\"}") : List.of());

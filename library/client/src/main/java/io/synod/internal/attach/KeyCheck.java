@@ -78,9 +78,9 @@ final class KeyCheck implements AutoCloseable {
     private void compare(PeerAddress learner, String fingerprints) {
         try {
             KeySource keys = cluster.keys();
-            if (keys == null || KeyFile.fingerprints(keys.ring()).stream().noneMatch(fingerprints::contains)) {
-                warn.accept("The cluster drops this client's datagrams, because " + learner + " accepts none of the"
-                        + " client's keys. They are out of date, or those of another cluster: "
+            if (keys == null || !fingerprints.contains(KeyFile.fingerprints(keys.ring()).getFirst())) {
+                warn.accept("The cluster drops this client's datagrams, because " + learner + " does not accept the"
+                        + " key that seals them. The client's keys are out of date, or those of another cluster: "
                         + PaxosProperties.KEY_FILE + " must name the present client keys");
             }
         } catch (ConfigurationException e) {

@@ -26,7 +26,7 @@ class KeyCheckTests {
     private final List<SealKey> keys =
             List.of(SealKey.draw(1, new SecureRandom()), SealKey.draw(2, new SecureRandom()));
 
-    /** The cluster has the second key. */
+    /** The cluster has only the second key. The client has both, and seals with one. */
     @ParameterizedTest
     @CsvSource({"0, 1", "1, 0"})
     void aClientThatGetsNoAnswerIsWarnedOnceIfTheClusterLacksItsKey(int own, int warnings) throws Exception {
@@ -43,7 +43,7 @@ class KeyCheckTests {
         learner.start();
         ClusterFile cluster = ClusterFile.of(Map.of("paxos.cluster.replicas", "127.0.0.1:9",
                 "synod.http.replica-0", "127.0.0.1:" + learner.getAddress().getPort(),
-                "paxos.security.keys", keys.get(own).forClients().text()));
+                "paxos.security.keys", KeyRing.of(keys.get(own), keys.get(1 - own)).forClients().text()));
         List<String> warned = new CopyOnWriteArrayList<>();
 
         try (KeyCheck check = new KeyCheck(cluster, ServiceCalls.plain(), warned::add)) {

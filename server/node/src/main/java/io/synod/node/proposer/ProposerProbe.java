@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class ProposerProbe implements RoleProbe<ProposerView> {
 
     private final Proposer proposer;
+    /** Once this is true, an election does not make all proposers unready together. */
+    private volatile boolean hasSeenLeader;
 
     ProposerProbe(Proposer proposer) {
         this.proposer = proposer;
@@ -25,7 +27,10 @@ final class ProposerProbe implements RoleProbe<ProposerView> {
 
     @Override
     public ProposerView view(long nowNanos) {
-        return proposer.view(nowNanos);
+        ProposerView view = proposer.view(nowNanos);
+        hasSeenLeader = hasSeenLeader || view.state() == Proposer.State.LEADER
+                || view.leaderId() != LeaderHint.NOBODY;
+        return view;
     }
 
     @Override
@@ -44,6 +49,11 @@ final class ProposerProbe implements RoleProbe<ProposerView> {
     @Override
     public @Nullable String absence(ProposerView view) {
         return view.member() ? null : "proposer " + view.id() + " is no member: it was removed, or is not added yet";
+    }
+
+    @Override
+    public @Nullable String pending(ProposerView view) {
+        return hasSeenLeader ? null : quorum(view).text();
     }
 
     private static long voting(ProposerView view, boolean inItsLog) {
