@@ -15,7 +15,11 @@ final class KubernetesLoad implements AutoCloseable {
     private static final String SCRIPT = """
             trap 'exit 0' TERM
             trap '' PIPE
-            for ((n = 0; ; n++)); do echo "udp-$n"; sleep 0.1; done | synod submit --deadline 5m > /tmp/udp 2>> /tmp/failed &
+            # The command ends at a value whose outcome is unknown, as it is after a restore.
+            for ((run = 0; ; run++)); do
+              for ((n = 0; ; n++)); do echo "udp-$run-$n" 2> /dev/null || break; sleep 0.1; done |
+                synod submit --deadline 5m >> /tmp/udp 2>> /tmp/failed || sleep 10
+            done &
             post() {
               exec 3<> "/dev/tcp/$API/8500"
               printf 'POST /api/values HTTP/1.0\\r\\nAuthorization: Bearer %s\\r\\nContent-Length: %d\\r\\n\\r\\n%s' \\
