@@ -119,8 +119,8 @@ final class SubmissionRelay {
         }
         Heard last = heard;
         if (last == null || System.nanoTime() - last.nanos > FRESH_NANOS) {
-            HedgedCalls.Outcome<PeerAddress, ServiceCalls.Answer> probed = probes
-                    .<PeerAddress, ServiceCalls.Answer>first(present, one -> calls.call(one, PROBE, null, PROBE_MAX))
+            HedgedCalls.Outcome<PeerAddress, ServiceCalls.Answer> probed = probes.<PeerAddress,
+                    ServiceCalls.Answer>first(present, one -> calls.call(one, PROBE, null, PROBE_MAX))
                     .getLast();
             if (!(probed instanceof HedgedCalls.Answered)) {
                 return present;

@@ -32,7 +32,8 @@ class MemberStandingTests {
             until(() -> cluster.node("replica-0").views().shortcomings().isEmpty());
             cluster.stop("replica-1");
             cluster.stop("replica-2");
-            until(() -> !Objects.requireNonNull(cluster.node("replica-0").views().quorums().get(RoleType.LEARNER)).ok());
+            until(() -> !Objects.requireNonNull(cluster.node("replica-0").views().quorums().get(RoleType.LEARNER))
+                    .ok());
             assertThat(cluster.node("replica-0").views().shortcomings()).isEmpty();
 
             cluster.stop("replica-0");

@@ -58,13 +58,15 @@ class KubernetesIT {
         String printed = notes.lines().map(String::strip)
                 .filter(line -> line.startsWith("kubectl") && !line.contains("port-forward"))
                 .map(cluster::run).collect(Collectors.joining());
-        assertThat(printed).contains("\thello\n", "Healthy.", "3 of 3 acceptors vote", "datagrams are sealed", "synod_");
+        assertThat(printed).contains("\thello\n", "Healthy.", "3 of 3 acceptors vote", "datagrams are sealed",
+                "synod_");
         assertThat(cluster.attempt("kubectl exec synod-0 -- /opt/synod/bin/http 8500 /api/values").output())
                 .contains("no-token");
     }
 
     private static void upgrade(Kubernetes cluster, KubernetesLoad load) {
-        String pods = "kubectl get pods --selector app.kubernetes.io/name=replica -o jsonpath='{.items[*].metadata.uid}'";
+        String pods =
+                "kubectl get pods --selector app.kubernetes.io/name=replica -o jsonpath='{.items[*].metadata.uid}'";
         List<String> before = List.of(cluster.run(pods).split(" "));
         cluster.run("""
                 kubectl apply -f - << END

@@ -42,7 +42,8 @@ final class KubernetesLoad implements AutoCloseable {
                 kubectl create secret generic synod \\
                   --from-literal=cluster.properties="$(file configmap/synod-members cluster.properties)" \\
                   --from-literal=client.keys="$(file secret/synod-client-keys client.keys '| base64decode')" \\
-                  --from-literal=application.token="$(file secret/synod-application application.token '| base64decode')" \\
+                  --from-literal=application.token="$(file secret/synod-application application.token \\
+                    '| base64decode')" \\
                   --from-file=load=/dev/stdin << 'END'
                 %sEND
                 """.formatted(cluster.namespace(), SCRIPT));

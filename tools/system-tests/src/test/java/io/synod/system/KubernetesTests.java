@@ -103,11 +103,13 @@ class KubernetesTests {
         JsonNode spec = at(objects("deploy/kubernetes/render"), name, "/spec");
         String role = name.substring(name.indexOf('/') + 1);
 
-        assertThat(spec.path("selector")).hasToString("{\"matchLabels\":{\"app.kubernetes.io/name\":\"" + role + "\"}}");
+        assertThat(spec.path("selector"))
+                .hasToString("{\"matchLabels\":{\"app.kubernetes.io/name\":\"" + role + "\"}}");
         assertThat(spec.at("/updateStrategy/type").asText().equals("OnDelete")).isEqualTo(role.equals("acceptor"));
         assertThat(spec.path("serviceName").asText(role)).isEqualTo(role);
         assertThat(spec.path("volumeClaimTemplates").findValues("metadata")).map(JsonNode::toString)
-                .isEqualTo(role.equals("acceptor") || role.equals("learner") ? List.of("{\"name\":\"data\"}") : List.of());
+                .isEqualTo(
+                        role.equals("acceptor") || role.equals("learner") ? List.of("{\"name\":\"data\"}") : List.of());
     }
 
     @ParameterizedTest
@@ -164,7 +166,8 @@ class KubernetesTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"replica=5, replica", "replicas=32, replicas", "storage.size=10GB, size", "antiAffinity=hard, antiAffinity"})
+    @CsvSource({"replica=5, replica", "replicas=32, replicas", "storage.size=10GB, size",
+            "antiAffinity=hard, antiAffinity"})
     void aWrongValueIsRefusedByItsName(String value, String name) {
         Commands.Ended helm = shell(TEMPLATE + "--set " + value);
 

@@ -117,8 +117,8 @@ final class ClientCalls implements LogCalls {
         List<Entry> entries = new ArrayList<>();
         Mark next = from;
         try {
-            for (JsonNode event = open.call.poll(FIRST_EVENT_MAX); event != null;
-                    event = open.call.poll(NEXT_EVENT_MAX)) {
+            for (JsonNode event = open.call.poll(FIRST_EVENT_MAX); event != null; event =
+                    open.call.poll(NEXT_EVENT_MAX)) {
                 if (event.has("current")) {
                     next = markOf(Position.of(event.path("current")));
                 } else {
