@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,14 +53,13 @@ final class JsonSubmitFormat implements SubmitFormat {
                 String name = json.currentName();
                 JsonToken value = json.nextToken();
                 if (name.equals("number") && value == JsonToken.VALUE_NUMBER_INT) {
-                    number = json.getLongValue();
+                    number = JsonTrees.once(name, number < 0 ? null : number, json.getLongValue());
                 } else if (name.equals("values") && value == JsonToken.START_ARRAY) {
-                    values = texts(json);
+                    values = JsonTrees.once(name, values, texts(json));
                 } else if (name.equals("encoding") && json.getString().equals("base64")) {
                     base64 = true;
                 } else if (name.equals("streams") || name.equals("headers") || name.equals("append")) {
-                    more.set(name, mapper.readerFor(JsonNode.class)
-                            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json));
+                    more.set(name, JsonTrees.once(name, more.get(name), JsonTrees.read(json)));
                 } else {
                     throw new BadFrameException("'" + name + "' is not understood; " + FORM);
                 }

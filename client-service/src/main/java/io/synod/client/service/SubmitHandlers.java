@@ -7,6 +7,7 @@ import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.stream.Labels;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.ByteBudget;
@@ -28,6 +29,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -108,7 +111,8 @@ final class SubmitHandlers {
     /** Returns the place as JSON. */
     private String decide(Request request, boolean isAppend, byte[] body, @Nullable Bytes key) {
         try {
-            return isAppend ? submitAppend(body, key) : submit(Bytes.wrap(body), labelsOf(request), key);
+            return isAppend ? submitAppend(body, request.logInHeader(), key)
+                    : submit(Bytes.wrap(body), labelsOf(request), key);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(e.getMessage() + ". Nothing is submitted.");
         } catch (JacksonException e) {
@@ -154,16 +158,29 @@ final class SubmitHandlers {
         }
         Map<String, String> headers = new LinkedHashMap<>();
         for (String header : given) {
-            headers.put(header.substring(0, header.indexOf(':')), header.substring(header.indexOf(':') + 1));
+            String name = header.substring(0, header.indexOf(':'));
+            headers.put(name, JsonTrees.once(name, headers.get(name), header.substring(name.length() + 1)));
         }
         return new Labels(List.of(query.getOrDefault("stream", new String[0])), headers);
     }
 
-    private String submitAppend(byte[] body, @Nullable Bytes key)
+    private JsonNode treeOf(byte[] body) {
+        try (JsonParser json = mapper.createParser(body)) {
+            json.nextToken();
+            JsonNode tree = JsonTrees.read(json);
+            if (json.nextToken() != null) {
+                throw new IllegalArgumentException("the body must be one JSON object, with nothing after it");
+            }
+            return tree;
+        }
+    }
+
+    private String submitAppend(byte[] body, @Nullable String logInHeader, @Nullable Bytes key)
             throws InterruptedException, ExecutionException, TimeoutException {
-        AppendRequest request = AppendRequest.of(mapper.readTree(body));
+        AppendRequest request = AppendRequest.of(treeOf(body));
+        LogId log = request.log().isKnown() || logInHeader == null ? request.log() : LogId.parse(logInHeader);
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-        appends.submit(request.toAppend(key != null), key, request.log(), outcome::complete);
+        appends.submit(request.toAppend(key != null), key, log, outcome::complete);
         // An append may be tried again until the deadline, and that last attempt has a deadline of its own.
         return switch (outcome.get(2 * wait.toMillis(), TimeUnit.MILLISECONDS)) {
             case AppendOutcome.Submitted submitted -> outcome(submitted.outcome());

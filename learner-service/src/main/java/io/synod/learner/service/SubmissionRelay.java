@@ -142,6 +142,10 @@ final class SubmissionRelay {
                 .POST(bytes < 0 ? body : bytes == 0 ? HttpRequest.BodyPublishers.noBody()
                         : HttpRequest.BodyPublishers.fromPublisher(body, bytes));
         calls.authorize(builder);
+        String log = target.getPath().equals(SubmitApi.APPEND.path()) ? request.logInHeader() : null;
+        if (log != null) {
+            builder.header(Request.LOG_HEADER, log);
+        }
         return key == null ? builder.build() : builder.header(IdempotencyKeyHeader.NAME, key).build();
     }
 

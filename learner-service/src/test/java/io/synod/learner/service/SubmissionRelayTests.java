@@ -43,7 +43,8 @@ class SubmissionRelayTests {
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.getResponseHeaders().add("Retry-After", "1");
             byte[] answer = ("{\"at\":\"" + exchange.getRequestURI() + "\",\"got\":\"" + text + "\",\"key\":\""
-                    + exchange.getRequestHeaders().getFirst("Idempotency-Key") + "\"}")
+                    + exchange.getRequestHeaders().getFirst("Idempotency-Key") + "\",\"log\":\""
+                    + exchange.getRequestHeaders().getFirst("Synod-Log") + "\"}")
                     .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(overloaded ? 429 : 201, answer.length);
             exchange.getResponseBody().write(answer);
@@ -96,6 +97,12 @@ class SubmissionRelayTests {
             request.setQueryString("stream=100%");
             return request;
         })).andExpect(status().isBadRequest());
+    }
+
+    @Test
+    void theLogThatAnAppendNamesInAHeaderIsHandedOn() throws Exception {
+        learner(there()).perform(post("/api/appends").content("{}").header("Synod-Log", "0000000000000abc"))
+                .andExpect(jsonPath("$.log").value("0000000000000abc"));
     }
 
     @Test

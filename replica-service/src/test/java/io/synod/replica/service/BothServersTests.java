@@ -281,6 +281,36 @@ class BothServersTests {
         assertThat(json(seen).path("detail").asString()).startsWith("there is no parameter");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '!', textBlock = """
+            /api/values?header=a:1&header=a:2 ! x ! 400
+            /api/values?header=a:1&header=a:1 ! x ! 201
+            /api/appends ! {"if":[{"stream":"s","unchangedSince":"1:0"}],"if":[]} ! 400
+            /api/appends ! {"values":[{"value":"v","headers":{"a":"1","a":"2"}}]} ! 400
+            /api/appends ! {"values":[{"value":"v","value":"v"}],"if":[],"if":[]} ! 201
+            /actuator/backup ! {"copy":"none","drop":false,"drop":true} ! 400
+            /actuator/backup ! {"copy":"twice","copy":"twice"} ! 200
+            """)
+    void whatIsGivenTwiceMustBeTheSame(String target, String body, int status) throws Exception {
+        Seen seen = send(servicePort, "POST " + target, body, "");
+        assertThat(seen.status()).as(seen.body()).isEqualTo(status);
+        assertThat(seen.body().contains("is given twice")).isEqualTo(status == 400);
+    }
+
+    @Test
+    void positionsAreOfTheLogThatAHeaderNames() throws Exception {
+        String own = json(send(servicePort, "GET /api/values?from=latest", "", "")).path("logId").asString();
+        String append = "{\"if\":[{\"stream\":\"unused\",\"unchangedSince\":\"1:0\"}]}";
+        String other = "Synod-Log: 0000000000000abc";
+        assertThat(send(servicePort, "POST /api/appends", append, other).body()).contains("problem:other-log");
+        assertThat(send(servicePort, "POST /api/appends", append, "Synod-Log: mine").status()).isEqualTo(400);
+        assertThat(send(servicePort, "POST /api/appends", append, "Synod-Log: " + own).body()).contains(own, "index");
+        for (int port : List.of(servicePort, memberPort)) {
+            assertThat(send(port, "GET /api/values?from=1", "", other).body()).contains("problem:other-log");
+            assertThat(send(port, "GET /api/values?from=1&log=" + own, "", other).status()).isEqualTo(200);
+        }
+    }
+
     @Test
     void aWriteIgnoresHarmlessParameters() throws Exception {
         assertThat(send(servicePort, "POST /api/values?_=1&cb=%FC&stream=a", "x", "").status()).isEqualTo(201);

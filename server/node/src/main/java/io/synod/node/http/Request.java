@@ -32,6 +32,9 @@ import tools.jackson.core.JsonToken;
  */
 public final class Request {
 
+    /** The header in which a caller may name the log that its positions are of. */
+    public static final String LOG_HEADER = "Synod-Log";
+
     private static final String ACTUATOR_JSON = "application/vnd.spring-boot.actuator.";
     private static final int SHOWN_CHARS_MAX = 120;
 
@@ -103,8 +106,24 @@ public final class Request {
     public Map<String, String[]> query() {
         if (query == null) {
             query = parse(Objects.requireNonNullElse(rawQuery(), ""));
+            String log = declared("log") == null || query.containsKey("log") ? null : logInHeader();
+            if (log != null) {
+                query.put("log", new String[] {log});
+            }
         }
         return query;
+    }
+
+    /**
+     * Returns the id of the log that the header {@link #LOG_HEADER} names; null if there is no such header. Checkpoints
+     * take that header, so a caller may well expect it to guard other positions too.
+     */
+    public @Nullable String logInHeader() {
+        String log = inHeaders(LOG_HEADER);
+        if (log != null && !log.matches("[0-9a-f]{16}")) {
+            throw wrong(LOG_HEADER, log, "the id of a log: 16 hexadecimal digits");
+        }
+        return log;
     }
 
     /** Refuses a query that has a name which is not harmless, and which the call does not take. */
@@ -249,7 +268,12 @@ public final class Request {
             Map<String, BodyMember> read = new LinkedHashMap<>();
             JsonToken first = parser.nextToken();
             while (first == JsonToken.START_OBJECT && parser.nextName() != null) {
-                read.put(parser.currentName(), new BodyMember(parser.nextToken(), parser.getString()));
+                String name = parser.currentName();
+                BodyMember member = new BodyMember(parser.nextToken(), parser.getString());
+                BodyMember earlier = read.put(name, member);
+                if (earlier != null && !earlier.equals(member) && declared(name) != null) {
+                    throw ProblemException.badRequest(name + " is given twice, with different values");
+                }
                 parser.skipChildren();
             }
             if (first == null || first == JsonToken.START_OBJECT && parser.nextToken() == null) {
