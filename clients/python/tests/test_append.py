@@ -3,6 +3,7 @@ import sys
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from threading import Timer
 from time import monotonic
 from typing import Any
 
@@ -143,6 +144,19 @@ def test_a_silent_host_is_left_even_if_the_timeout_is_shorter_than_the_patience(
         with pytest.raises(synod.UnknownOutcomeError):
             log.append(1)
         log.append(2)
+
+
+def test_the_host_after_a_hung_one_gets_time_to_wait_for_that_host_too(
+    log: synod.Log[int], hosts: list[MockHost]
+) -> None:
+    log.append(0)
+    hosts[0].hang()
+    hosts[1].cut_off()
+    receipt = log.submit(1)
+    eventually(lambda: hosts[1].frames)
+    Timer(1.5, hosts[1].heal).start()
+    receipt.result()
+    assert hosts[1].frames == 1
 
 
 def test_a_conflict_names_its_condition_and_spares_its_neighbours(log: synod.Log[int], stored: MockLog) -> None:

@@ -206,3 +206,17 @@ def test_update_writes_nothing_for_none_and_refuses_what_it_cannot_guard(log: sy
         with pytest.raises(synod.InvalidRequestError):
             stream.update(lambda _: synod.Append(1))
     assert stored.appends == []
+
+
+def test_many_followers_keep_their_connections(log: synod.Log[int], hosts: list[MockHost]) -> None:
+    def connections() -> int:
+        return sum(len(host.connections) for host in hosts)
+
+    followers = [log.stream().follow() for _ in range(40)]
+    with ThreadPoolExecutor(len(followers)) as pool:
+        for value in range(8):
+            entries = pool.map(next, followers)
+            eventually(lambda: all(follower.is_current for follower in followers))
+            log.append(value)
+            assert {entry.value for entry in entries} == {value}
+    assert connections() <= 2 * len(followers) + 2

@@ -48,19 +48,23 @@ class Cluster:
         self._tls = address.tls
         self._headers = {"Authorization": f"Bearer {address.token}"} if address.token else {}
         self._order: dict[Role, list[str]] = {"reads": list(address.hosts), "appends": list(address.hosts)}
-        # Followers hold a connection each while they wait, so a bound on connections would starve other calls.
         # A context that trusts nobody saves loading the system's authorities where there is no TLS.
-        self._http = httpx.AsyncClient(
-            headers=self._headers,
-            verify=address.tls or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT),
-            timeout=None,
-            trust_env=False,
-            limits=httpx.Limits(max_connections=None, max_keepalive_connections=32),
-        )
+        self._verify = address.tls or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        # Each request under way has a client of its own. Each follower keeps a request open, and the pool of one shared
+        # client would search all its connections several times for each request.
+        self._idle: dict[str, list[httpx.AsyncClient]] = {host: [] for host in address.hosts}
 
     async def close(self) -> None:
+        """Closes the idle connections. A request under way closes its own, which may not even be open yet."""
         self.is_closed = True
-        await self._http.aclose()
+        for clients in self._idle.values():
+            while clients:
+                await clients.pop().aclose()
+
+    def _take_client(self, host: str) -> httpx.AsyncClient:
+        if self._idle[host]:
+            return self._idle[host].pop()
+        return httpx.AsyncClient(headers=self._headers, verify=self._verify, timeout=None, trust_env=False)
 
     async def get(self, host: str, path: str, query: Mapping[str, Any] | None = None) -> Any:
         return await self._call("GET", host, path, params=query)
@@ -72,10 +76,16 @@ class Cluster:
     async def _call(self, method: str, host: str, path: str, **request: Any) -> Any:
         if self.is_closed:
             raise ClosedError
+        client = self._take_client(host)
         try:
-            answer = await self._http.request(method, f"http{'s' if self._tls else ''}://{host}{path}", **request)
+            answer = await client.request(method, f"http{'s' if self._tls else ''}://{host}{path}", **request)
         except (httpx.RequestError, OSError) as error:
             raise _unreachable(error) from None
+        finally:
+            if self.is_closed:
+                await client.aclose()
+            else:
+                self._idle[host].append(client)
         if not answer.is_success:
             raise _refusal(answer.status_code, answer.content)
         try:
