@@ -167,6 +167,9 @@ class BothServersTests {
             406 | GET /api/values | '' | Accept: text/html
             400 | GET /api/values?form=1 | '' | ''
             400 | GET /ws/values | '' | ''
+            200 | GET /api/streams?prefix=none&after=a&limit=1 | '' | ''
+            400 | GET /api/streams?prefix=%01 | '' | ''
+            400 | GET /api/streams?stream=a | '' | ''
             200 | GET /api/consumers | '' | ''
             200 | GET /api/checkpoints?all=yes&unknown=1 | '' | ''
             200 | GET /api/consumers?_=1&t=2&ts=3&id=4&v=5&time=6&timestamp=7&nocache=%FC&utm_source=x | '' | ''

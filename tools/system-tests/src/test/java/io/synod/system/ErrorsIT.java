@@ -46,12 +46,13 @@ class ErrorsIT {
     private static final String CLIENT = "client-0";
     private static final String LARGE = "x".repeat(1_000_000);
     /**
-     * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, and
-     * ReplicaApplicationTests a probe that is down. OpenApiIT provokes the rest.
+     * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, StreamListTests an
+     * index that is not ready, and ReplicaApplicationTests a probe that is down. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
             "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
-            "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412");
+            "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
+            "GET /api/streams 503");
     /**
      * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
      * just after it has answered.
@@ -224,6 +225,8 @@ class ErrorsIT {
         expect("GET /api/values 403", get(cluster, LEARNER, "/api/values", "Origin", "https://other.example"),
                 "https://other.example");
         expect("GET /api/values 409", get(cluster, LEARNER, "/api/values?log=00000000000000ff"), "00000000000000ff");
+        expect("GET /api/streams 400", get(cluster, LEARNER, "/api/streams?limit=1001"),
+                "limit is '1001'; must be between 1 and 1000");
         expect("GET /api/position 400", get(cluster, LEARNER, "/api/position?wait=0"),
                 "wait is '0'; must be between 1 and 60000");
     }

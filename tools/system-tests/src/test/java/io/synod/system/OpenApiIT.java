@@ -193,6 +193,11 @@ class OpenApiIT {
         HttpResponse<String> lines = send("GET /api/values?from=1&follow=true&to=" + position.path("instance").asLong(),
                 "", "Accept", "application/x-ndjson");
         assertThat(lines.body()).contains("Cancelled").hasLineCount(4);
+        JsonNode streams = call(200, "GET /api/streams?prefix=s&after=seat-6&limit=1", "");
+        assertThat(streams.at("/streams/0/time")).isEqualTo(values.at("/0/time"));
+        assertThat(streams.path("next").asString()).isEqualTo("seat-7");
+        assertThat(call(200, "GET /api/streams?after=show", "").path("next").isNull()).isTrue();
+        call(400, "GET /api/streams?limit=0", "");
         call(400, "GET /api/values?order=x", "");
         call(409, "GET /api/values?log=00000000000000ff", "");
     }

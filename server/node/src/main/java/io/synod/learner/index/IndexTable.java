@@ -36,8 +36,9 @@ import org.rocksdb.WriteOptions;
  * <tr><th>key</th><th>value</th></tr>
  * <tr><td>{@code p}</td><td>the progress</td></tr>
  * <tr><td>{@code s}, the first instance of a segment</td><td>nothing</td></tr>
- * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>nothing: the stream has
- *     a value there</td></tr>
+ * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>the index of the
+ *     stream's last value there, and the instance's time. Version 0.3.0 writes nothing here, and reads only the
+ *     key</td></tr>
  * <tr><td>{@code t}, an instance</td><td>how many values and bytes the indexed log has before it</td></tr>
  * </table>
  *
@@ -140,7 +141,7 @@ final class IndexTable implements AutoCloseable {
      * Returns the key at which an iterator stands, or null at the end of the table. RocksDB also makes an iterator
      * invalid when a block cannot be read, and only the iterator's status tells that failure from the end.
      */
-    private static byte @Nullable [] keyAt(RocksIterator iterator) throws RocksDBException {
+    static byte @Nullable [] keyAt(RocksIterator iterator) throws RocksDBException {
         if (iterator.isValid()) {
             return iterator.key();
         }
@@ -153,14 +154,22 @@ final class IndexTable implements AutoCloseable {
         return key != null && key[0] == kind;
     }
 
-    private static ByteBuffer start(long segment, Bytes name, int more) {
+    static ByteBuffer start(long segment, Bytes name, int more) {
         ByteBuffer key = ByteBuffer.allocate(HEAD_BYTES + name.length() + more).put(ENTRY).putLong(segment);
         name.writeTo(key);
         return key;
     }
 
-    private static byte[] entry(long segment, Bytes name, long instance) {
+    static byte[] entry(long segment, Bytes name, long instance) {
         return start(segment, name, 1 + Long.BYTES).put((byte) 0).putLong(instance).array();
+    }
+
+    /** Decodes an entry of a stream. */
+    static StreamEnd read(Bytes name, byte[] key, byte[] value) {
+        long instance = ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+        ByteBuffer in = ByteBuffer.wrap(value);
+        return in.hasRemaining() ? new StreamEnd(name, instance, in.getInt(), in.getLong())
+                : new StreamEnd(name, instance, StreamEnd.INDEX_UNKNOWN, 0);
     }
 
     /** Returns how far the table is; null if it is empty. */
@@ -179,20 +188,26 @@ final class IndexTable implements AutoCloseable {
         return segments.size();
     }
 
+    /** Returns whether the table lacks the instances from one on, because it began later or has dropped them. */
+    boolean beginsAfter(long instance) {
+        return segments.floor(instance) == null && !segments.isEmpty();
+    }
+
     /** Has the entries from an instance on go to a new segment. */
     void beginSegment(long instance) throws RocksDBException {
         batch.put(key(SEGMENT, instance), NOTHING);
         segments.add(instance);
     }
 
-    void add(Bytes stream, long instance) throws RocksDBException {
-        batch.put(entry(segments.last(), stream, instance), NOTHING);
+    void add(StreamEnd end) throws RocksDBException {
+        batch.put(entry(segments.last(), end.name(), end.instance()),
+                ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(end.index()).putLong(end.millis()).array());
     }
 
     /** Notes an instance that cannot be read. Every search stops there. */
     void addDamaged(long instance) throws RocksDBException {
         hasDamaged = true;
-        add(DAMAGED.name(), instance);
+        batch.put(entry(segments.last(), DAMAGED.name(), instance), NOTHING);
     }
 
     void add(Totals totals) throws RocksDBException {
@@ -261,9 +276,20 @@ final class IndexTable implements AutoCloseable {
         return end;
     }
 
+    /** Opens the names of each segment from a name on, as they were at an instance. The caller closes them. */
+    List<SegmentNames> names(Bytes start, long lastInstance) {
+        return segments.headSet(lastInstance, true).stream()
+                .map(segment -> new SegmentNames(db.newIterator(), segment, start, lastInstance)).toList();
+    }
+
+    /** Returns the last instance up to one that could not be read when it was indexed; 0 if there is none. */
+    long lastDamagedUpTo(long instance) throws RocksDBException {
+        return hasDamaged ? lastUpTo(DAMAGED, instance) : 0;
+    }
+
     /** Returns the last instance up to one that may have a value of a filter; 0 if none that is indexed has. */
     long lastUpTo(StreamFilter filter, long instance) throws RocksDBException {
-        long last = hasDamaged ? lastUpTo(DAMAGED, instance) : 0;
+        long last = lastDamagedUpTo(instance);
         for (StreamFilter.Pattern pattern : filter.patterns()) {
             last = Math.max(last, lastUpTo(pattern, instance));
         }
@@ -319,8 +345,11 @@ final class IndexTable implements AutoCloseable {
     /** Returns the instance of the entry at which an iterator is; 0 unless that entry's key begins so. */
     private static long instanceAt(RocksIterator iterator, byte[] start) throws RocksDBException {
         byte[] key = keyAt(iterator);
-        return key != null && key.length > start.length && Arrays.equals(key, 0, start.length, start, 0, start.length)
-                ? ByteBuffer.wrap(key).getLong(key.length - Long.BYTES) : 0;
+        return key != null && continues(key, start) ? ByteBuffer.wrap(key).getLong(key.length - Long.BYTES) : 0;
+    }
+
+    static boolean continues(byte[] key, byte[] start) {
+        return key.length > start.length && Arrays.equals(key, 0, start.length, start, 0, start.length);
     }
 
     /** Returns the totals before the first instance from one on that has any; null if there are none. */

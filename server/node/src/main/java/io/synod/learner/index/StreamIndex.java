@@ -1,14 +1,12 @@
 package io.synod.learner.index;
 
 import io.synod.learner.Delivered;
-import io.synod.learner.Run;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.log.Selection;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.logging.Logger;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
@@ -17,10 +15,10 @@ import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -31,7 +29,8 @@ import org.rocksdb.RocksDBException;
 /**
  * Finds the instances that have values of a stream. A thread of its own follows the delivered log, from the first use
  * of streams at this learner on, so a log without streams pays nothing. The index only spares readers instances: what
- * it does not cover they search in the log, and an index that fails is made again. Thread-safe.
+ * it does not cover they search in the log, and an index that fails is made again. Only a list of streams has to wait
+ * for the index. Thread-safe.
  */
 public final class StreamIndex implements AutoCloseable {
 
@@ -41,6 +40,7 @@ public final class StreamIndex implements AutoCloseable {
     private static final Logger logger = Logger.of(StreamIndex.class);
 
     private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final Duration LIST_POLL = Duration.ofMillis(2);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int STEP_INSTANCES = 128;
     private static final long STEP_BYTES = 512 << 10;
@@ -60,6 +60,7 @@ public final class StreamIndex implements AutoCloseable {
 
     private final DeliveredLog log;
     private final @Nullable Path directory;
+    private final NameWindow inMemory;
     private final Thread thread = Thread.ofPlatform().name("paxos-stream-index").daemon().unstarted(this::run);
     private final AtomicBoolean started = new AtomicBoolean();
 
@@ -77,6 +78,7 @@ public final class StreamIndex implements AutoCloseable {
     public StreamIndex(DeliveredLog log, @Nullable Path directory) {
         this.log = log;
         this.directory = directory;
+        this.inMemory = new NameWindow(log);
     }
 
     /** Goes on with an index that an earlier process has begun. */
@@ -134,8 +136,10 @@ public final class StreamIndex implements AutoCloseable {
                 stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0);
             }
             if (stored != null && present.isKnown()
-                    && (!stored.log().equals(present) || stored.end().instance() < log.first())) {
-                // Another log may have other values in the same instances, and a gap would make the totals wrong.
+                    && (!stored.log().equals(present) || stored.end().instance() < log.first()
+                            || opened.beginsAfter(log.first()))) {
+                // Another log may have other values in the same instances, and a gap would make the totals wrong. A
+                // store that was replaced may reach further back than the index.
                 isDamaged = true;
             } else if (stored != null && present.isKnown() && stored.end().instance() <= log.last()) {
                 stored = step(opened, stored);
@@ -195,17 +199,9 @@ public final class StreamIndex implements AutoCloseable {
     }
 
     private static int add(Delivered delivered, IndexTable opened) throws RocksDBException {
-        Set<Bytes> streams = new HashSet<>();
-        for (Run run : delivered.runs()) {
-            for (Bytes value : run.values()) {
-                LabeledValue labeled = LabeledValue.of(value);
-                if (labeled != null) {
-                    streams.addAll(labeled.streams());
-                }
-            }
-        }
-        for (Bytes stream : streams) {
-            opened.add(stream, delivered.instance());
+        Collection<StreamEnd> streams = StreamEnd.allIn(delivered).values();
+        for (StreamEnd stream : streams) {
+            opened.add(stream);
         }
         return streams.size();
     }
@@ -224,17 +220,17 @@ public final class StreamIndex implements AutoCloseable {
         }
     }
 
-    private interface Question<T> {
+    private interface Question<T extends @Nullable Object> {
         T ask(IndexTable opened, IndexTable.Progress indexed) throws RocksDBException;
     }
 
     /** Asks the table about an instance, if it covers that one. */
-    private <T> T ask(long instance, T otherwise, Question<T> question) {
+    private <T extends @Nullable Object> T ask(long instance, T otherwise, Question<T> question) {
         lock.readLock().lock();
         try {
             IndexTable opened = table;
             IndexTable.Progress indexed = progress;
-            boolean covers = indexed != null && indexed.log().equals(log.logId())
+            boolean covers = indexed != null && !isDamaged && indexed.log().equals(log.logId())
                     && instance >= Math.max(indexed.first(), log.first()) && instance < indexed.end().instance();
             return opened != null && indexed != null && covers ? question.ask(opened, indexed) : otherwise;
         } catch (RocksDBException e) {
@@ -244,6 +240,41 @@ public final class StreamIndex implements AutoCloseable {
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    /**
+     * Lists the streams that have a retained value. The list covers all that the log had at the time of the call.
+     *
+     * @param limit how many streams are listed at most, from 1 to {@link StreamList#LIMIT_MAX}
+     * @param patience for how long the call waits for an index that does not cover the log yet
+     * @return null if the index did not cover the log in time
+     * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
+     */
+    public @Nullable StreamList list(NameRange range, int limit, Duration patience) throws InterruptedException {
+        if (directory == null) {
+            return inMemory.list(range, limit);
+        }
+        start();
+        long lastAtTheCall = log.last();
+        for (long end = System.nanoTime() + patience.toNanos();; Thread.sleep(LIST_POLL)) {
+            long first = log.first();
+            if (first > log.last()) {
+                return new StreamList(List.of(), null, first - 1);
+            }
+            long last = Math.max(lastAtTheCall, first);
+            StreamList list = this.<@Nullable StreamList>ask(last, null,
+                    (opened, indexed) -> opened.beginsAfter(log.first()) ? null
+                            : new IndexedNames(opened, log, last).list(range, limit));
+            if (list != null || closed || System.nanoTime() - end >= 0) {
+                return list;
+            }
+        }
+    }
+
+    /** Returns the last instance that is indexed; 0 if none is. */
+    public long lastIndexed() {
+        IndexTable.Progress indexed = progress;
+        return indexed == null ? 0 : indexed.end().instance() - 1;
     }
 
     /** Returns what selects the values of a filter for one reader. */

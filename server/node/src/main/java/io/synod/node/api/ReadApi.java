@@ -19,12 +19,14 @@ import static io.synod.node.problem.ProblemType.STOPPED;
 import static io.synod.node.problem.ProblemType.UNAVAILABLE;
 import static io.synod.protocol.RoleType.LEARNER;
 
+import io.synod.learner.index.StreamList;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
 import io.synod.node.learner.Consumers;
 import io.synod.node.reading.PageRooms;
 import io.synod.node.reading.ReadPosition;
+import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import java.util.List;
 
@@ -169,6 +171,40 @@ public final class ReadApi {
             .handledBy(served -> request -> request
                     .json(ReadPosition.await(served.learner().readPoints(), request.query())));
 
+    static final Call STREAMS = new Call("GET", "/api/streams", "listStreams", "List the streams")
+            .at(LEARNER)
+            .describedAs("A page of the streams that have a retained value, each with the position and the time of"
+                    + " its last value. The page covers all that this learner had delivered when the request came."
+                    + " Call GET /api/position first to see all that was acknowledged anywhere.")
+            .curl("curl '{learner}/api/streams?prefix=booking-&limit=10'")
+            .parameter(text(QUERY, "prefix",
+                    "Only the streams whose names begin so. One asterisk at the end is ignored.").example("booking-"))
+            .parameter(text(QUERY, "after", "Only the streams after this name: the next of the page before.")
+                    .example("booking-16"))
+            .parameter(integer(QUERY, "limit", "How many streams at most.")
+                    .with("minimum", 1).with("maximum", StreamList.LIMIT_MAX)
+                    .with("default", StreamPages.LIMIT_DEFAULT))
+            .answer(200, "A page of streams",
+                    json(StreamPages.Page.class,
+                            "{'streams':[{'name':'booking-17','position':'42:7','time':'2026-01-02T03:04:05.678Z'}],"
+                                    + "'next':'booking-17','logId':'0a0b0c0d0e0f1011','lastInstance':42,"
+                                    + "'complete':true}"))
+            .problem(400, "A parameter is wrong, or not known", "limit is '0'; must be between 1 and 1000",
+                    BAD_REQUEST)
+            .problem(500, "This learner cannot read an instance, so it does not know all streams; another has it",
+                    "what this learner stored of instance 42 is damaged; another learner has it, and the log"
+                            + " continues here after the damage",
+                    DAMAGED)
+            .withMembers("{'damagedInstance':42}")
+            .problem(503, "The index of streams does not cover the log yet. Ask again, or another learner.",
+                    "the index of streams is being built at this learner, and has reached instance 17 of 42; ask"
+                            + " again, or ask another learner",
+                    UNAVAILABLE)
+            .handledBy(served -> {
+                StreamPages pages = new StreamPages(served.learner().log(), served.learner().index());
+                return request -> request.largeJson(pages.page(request.query()));
+            });
+
     static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")
             .at(LEARNER)
             .describedAs("Each named position, and how far it is behind at this learner. POST /api/appends creates,"
@@ -181,7 +217,7 @@ public final class ReadApi {
                                     + "'retained':true,'retentionUsed':0.001}]}"))
             .handledBy(served -> request -> request.json(served.learner().consumers().list()));
 
-    static final List<Call> ALL = List.of(VALUES, WEB_SOCKET, POSITION, CONSUMERS);
+    static final List<Call> ALL = List.of(VALUES, WEB_SOCKET, POSITION, STREAMS, CONSUMERS);
 
     private ReadApi() {}
 }

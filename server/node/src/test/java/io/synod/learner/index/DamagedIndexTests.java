@@ -37,6 +37,7 @@ class DamagedIndexTests {
     private static final int INSTANCES = 40_000;
     private static final int STREAMS = 100;
     private static final StreamFilter FILTER = StreamFilter.of(List.of("s-50"));
+    private static final NameRange ALL_NAMES = new NameRange(Bytes.EMPTY, Bytes.EMPTY);
     private static final List<Long> OF_FILTER =
             LongStream.rangeClosed(1, INSTANCES).filter(instance -> instance % STREAMS == 50).boxed().toList();
 
@@ -113,13 +114,14 @@ class DamagedIndexTests {
         assertThat(noticed).isGreaterThan(20);
     }
 
-    private static List<Object> answers(IndexTable table) throws RocksDBException {
+    private List<Object> answers(IndexTable table) throws RocksDBException {
         List<Object> answers = new ArrayList<>();
         for (long instance = 1; instance < INSTANCES; instance += INSTANCES / 10) {
             answers.add(table.candidates(FILTER, instance, INSTANCES));
             answers.add(table.lastUpTo(FILTER, instance));
             answers.add(String.valueOf(table.totalsFrom(instance)));
         }
+        answers.add(new IndexedNames(table, log, INSTANCES).list(ALL_NAMES, STREAMS));
         return answers;
     }
 
@@ -135,6 +137,18 @@ class DamagedIndexTests {
                     assertThat(forwards()).as("%s bytes before the end", back).isEqualTo(OF_FILTER);
                     assertThat(backwards()).as("%s bytes before the end", back).isEqualTo(OF_FILTER.reversed());
                 }
+            }
+        }
+    }
+
+    @Test
+    void aListHasEveryStreamWhereverTheIndexIsDamaged() throws IOException, InterruptedException {
+        StreamList expected = new NameWindow(log).list(ALL_NAMES, STREAMS);
+        assertThat(expected.streams()).hasSize(STREAMS);
+        Path file = files(".*\\.sst").getFirst();
+        for (long back = 16; back <= Files.size(file); back *= 16) {
+            try (StreamIndex index = new StreamIndex(log, flipped(file, Files.size(file) - back))) {
+                assertThat(index.list(ALL_NAMES, STREAMS, Duration.ofSeconds(20))).isEqualTo(expected);
             }
         }
     }

@@ -50,7 +50,7 @@ class IndexTableTests {
                     expected.add(instance);
                     continue;
                 }
-                table.add(Bytes.ofUtf8(stream), instance);
+                table.add(new StreamEnd(Bytes.ofUtf8(stream), instance, 0, 0));
                 if (names.equals("a*") ? stream.startsWith("a") : List.of(names.split(",", -1)).contains(stream)) {
                     expected.add(instance);
                 }

@@ -1,0 +1,103 @@
+package io.synod.node.reading;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.synod.learner.index.NameRange;
+import io.synod.learner.index.StreamEnd;
+import io.synod.learner.index.StreamIndex;
+import io.synod.learner.index.StreamList;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.LogPosition;
+import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.node.schema.JsonDoc;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.StreamLimits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The list of streams, page by page. Thread-safe. */
+public final class StreamPages {
+
+    public static final int LIMIT_DEFAULT = 100;
+
+    /** For so long a request waits for an index that lags behind the log. */
+    private static final Duration INDEX_WAIT = Duration.ofSeconds(2);
+
+    /** One stream of a page. */
+    @JsonDoc(name = "StreamSummary")
+    public record Summary(
+            String name,
+            @JsonDoc("The position of the stream's last value") String position,
+            @JsonDoc(value = "The log's time at that value; absent if its instance has none",
+                    keywords = "'format':'date-time'") @JsonInclude(Include.NON_NULL) @Nullable String time) {}
+
+    /**
+     * A page of the list.
+     *
+     * @param logId names the log
+     */
+    @JsonDoc(name = "StreamPage")
+    public record Page(
+            @JsonDoc("In the order of the names' bytes in UTF-8") List<Summary> streams,
+            @JsonDoc("The parameter after of the next page; null at the end of the list. Only null ends the list:"
+                    + " a page may be short or empty where retention has dropped many streams") @Nullable String next,
+            String logId,
+            @JsonDoc("The page shows the log up to this instance") long lastInstance,
+            @JsonDoc("False if retention has dropped values. A stream without a retained value is not"
+                    + " listed") boolean complete,
+            @JsonDoc("Why the learner delivers no more") @JsonInclude(Include.NON_NULL) @Nullable String stopped,
+            @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
+                    + " Another learner may have more") @JsonInclude(Include.NON_NULL) @Nullable String paused) {}
+
+    private final DeliveredLog log;
+    private final StreamIndex index;
+
+    public StreamPages(DeliveredLog log, StreamIndex index) {
+        this.log = log;
+        this.index = index;
+    }
+
+    /**
+     * Returns the page that a query asks for. It covers all that this learner had delivered when it was asked.
+     *
+     * @throws ProblemException if the query is wrong, or the index does not cover the log in time
+     * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
+     */
+    public Page page(Map<String, String[]> query) throws InterruptedException {
+        ReadParameters given = new ReadParameters(query, "prefix", "after", "limit");
+        String prefix = Objects.requireNonNullElse(given.text("prefix"), "");
+        // Readers write a prefix with an asterisk, so it means the same here.
+        NameRange range = new NameRange(
+                bytesOf("prefix", prefix.endsWith("*") ? prefix.substring(0, prefix.length() - 1) : prefix),
+                bytesOf("after", Objects.requireNonNullElse(given.text("after"), "")));
+        int limit = (int) given.number("limit", LIMIT_DEFAULT, 1, StreamList.LIMIT_MAX);
+        StreamList list = index.list(range, limit, INDEX_WAIT);
+        if (list == null) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "the index of streams is being built at this learner, and has reached instance "
+                            + index.lastIndexed() + " of " + log.last() + "; ask again, or ask another learner");
+        }
+        Bytes next = list.next();
+        return new Page(list.streams().stream().map(StreamPages::summary).toList(), next == null ? null : next.utf8(),
+                log.logId().toString(), list.lastInstance(), log.first() <= 1, log.stopped(), log.paused());
+    }
+
+    private static Bytes bytesOf(String parameter, String text) {
+        try {
+            return text.isEmpty() ? Bytes.EMPTY : StreamLimits.name("stream", text);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(parameter + " is wrong: " + e.getMessage());
+        }
+    }
+
+    private static Summary summary(StreamEnd end) {
+        return new Summary(end.name().utf8(), new LogPosition(end.instance(), end.index()).toString(),
+                end.millis() == 0 ? null : Instant.ofEpochMilli(end.millis()).toString());
+    }
+}
