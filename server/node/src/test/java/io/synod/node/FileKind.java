@@ -16,6 +16,7 @@ public enum FileKind {
     STORE_IDENTITY("store/identity\\.properties"),
     SYNCED("store/synced"),
     REACHED("store/reached"),
+    RETENTION("store/retention"),
     WAL("store/engine/\\d+\\.log"),
     SST("store/engine/\\d+\\.sst"),
     MANIFEST("store/engine/MANIFEST-\\d+"),

@@ -3,6 +3,7 @@ package io.synod.node;
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.node.problem.ProblemException;
 import io.synod.node.proposer.MemberCalls;
@@ -11,9 +12,11 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.udp.PeerAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,7 +79,8 @@ class MemberStandingTests {
 
     private static MemberCalls leader(InProcessCluster cluster) {
         List<MemberCalls> all = REPLICAS.stream().map(name -> cluster.node(name).proposer().members()).toList();
-        until(() -> all.stream().anyMatch(calls -> calls.members().leads()));
-        return all.stream().filter(calls -> calls.members().leads()).findFirst().orElseThrow();
+        return await().atMost(Duration.ofMinutes(1))
+                .until(() -> all.stream().filter(calls -> calls.members().leads()).findFirst(), Optional::isPresent)
+                .orElseThrow();
     }
 }
