@@ -342,11 +342,12 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
+          # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
             periodSeconds: 10
             timeoutSeconds: 4
-            failureThreshold: 3
+            failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
@@ -451,11 +452,12 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
+          # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
             periodSeconds: 10
             timeoutSeconds: 4
-            failureThreshold: 3
+            failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
@@ -571,11 +573,12 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
+          # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
             periodSeconds: 10
             timeoutSeconds: 4
-            failureThreshold: 3
+            failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
@@ -691,11 +694,12 @@ spec:
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
+          # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
             periodSeconds: 10
             timeoutSeconds: 4
-            failureThreshold: 3
+            failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}

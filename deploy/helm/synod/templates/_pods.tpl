@@ -168,11 +168,12 @@ spec:
         timeoutSeconds: 2
         failureThreshold: 300
         terminationGracePeriodSeconds: 30
+      # For a restore, a service starts again within its process, and does not answer meanwhile.
       livenessProbe:
         httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
         periodSeconds: 10
         timeoutSeconds: 4
-        failureThreshold: 3
+        failureThreshold: 9
         terminationGracePeriodSeconds: 30
       readinessProbe:
         httpGet: {path: /actuator/health/member, port: http, scheme: {{ $scheme }}}
