@@ -30,6 +30,17 @@ export async function call(path, options = {}) {
   return answer;
 }
 
+/** Posts to a path. Returns whether that succeeded, the answer's JSON, and what to tell the user if it failed. */
+export async function post(path, options) {
+  try {
+    const answer = await call(path, { method: 'POST', ...options });
+    const body = await answer.json().catch(() => ({}));
+    return [answer.ok, body, body.detail ?? `status ${answer.status}`];
+  } catch (failure) {
+    return [false, {}, `this learner does not answer (${failure.message})`];
+  }
+}
+
 function tell(kind, detail) {
   const said = {
     'no-token': ['bad', 'This cluster asks for a token. Enter one; a reader\'s shows everything, a submitter\'s submits, an operator\'s trims.'],

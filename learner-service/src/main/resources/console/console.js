@@ -1,12 +1,14 @@
-import { call as ask, onToken, token } from './access.js';
+import { call, onToken, post, token } from './access.js';
+import { address, go, onAddress, visit } from './address.js';
 import { Plots } from './plots.js';
 import { Stream } from './stream.js';
-import { clock } from './values.js';
+import { setService } from './submit.js';
+import { showValue } from './value-pane.js';
+import { clock, millis } from './values.js';
 
 const LOOK_MILLIS = 1000;
 const $ = (id) => document.getElementById(id);
 const count = (n) => (n == null ? '–' : Math.round(n).toLocaleString());
-const millis = (n) => (n == null ? '–' : `${n < 10 ? n.toFixed(2) : Math.round(n)} ms`);
 const words = (text) => String(text ?? '–').toLowerCase().replaceAll('_', ' ');
 const size = (n) => (n >= 2 ** 30 ? `${(n / 2 ** 30).toFixed(1)} GB` : `${count(n / 2 ** 20)} MB`);
 const age = (n) => (n >= 1728e5 ? `${count(n / 864e5)} days` : n >= 72e5 ? `${count(n / 36e5)} hours` : `${count(n / 1e3)} s`);
@@ -18,12 +20,29 @@ const withRole = (cluster, role) => cluster.members.filter((m) => m.kind === rol
 
 let last = null;
 let silentSince = null;
+let title = 'Synod';
 const plots = new Plots();
 const stream = new Stream();
 
+function showPage(parts) {
+  document.body.classList.toggle('log', Boolean(parts));
+  $('log-page').hidden = !parts;
+  $('cluster-page').hidden = Boolean(parts);
+  $('to-log').setAttribute('aria-current', parts ? 'page' : 'false');
+  $('to-cluster').setAttribute('aria-current', parts ? 'false' : 'page');
+  // The link leads back to where the user left the log.
+  if (parts) $('to-log').hash = location.hash;
+  showTitle();
+}
+
+function showTitle() {
+  const parts = address();
+  document.title = parts ? `${[parts.stream || 'Log', parts.value].join(' ').trim()} · ${title}` : title;
+}
+
 async function look() {
   try {
-    const answer = await ask('/api/cluster', { signal: AbortSignal.timeout(4000) });
+    const answer = await call('/api/cluster', { signal: AbortSignal.timeout(4000) });
     if (answer.status === 401 || answer.status === 403) {
       verdict('waiting', 'A token is needed.', (await answer.json()).detail);
       return;
@@ -53,7 +72,8 @@ function show(cluster, now) {
   const leader = withRole(cluster, 'proposer').find((p) => p.node === cluster.leader);
   const { decideMillis: decide, clientMillis: client } = cluster;
   verdict(cluster.verdict.level, cluster.verdict.title, cluster.verdict.text);
-  document.title = `${cluster.verdict.title} Synod ${cluster.name}`;
+  title = `${cluster.verdict.title} Synod ${cluster.name}`;
+  showTitle();
   $('name').textContent = `cluster ${cluster.name}`;
   $('as').textContent = `, as ${cluster.self} sees it`;
   $('self').textContent = `This is ${cluster.self} at ${self?.address ?? location.host}. Membership ${cluster.membership}: `
@@ -172,10 +192,7 @@ function line(tag, cells, span) {
 }
 
 function doable(cluster, learner) {
-  $('submit').querySelector('button').disabled = cluster.clientServices === 0;
-  if (cluster.clientServices === 0 && !$('submitted').textContent) {
-    tell('submitted', '', 'No client-service is configured here (paxos.learner.client-services).');
-  }
+  setService(cluster.clientServices > 0);
   $('trim-open').disabled = !cluster.canTrim;
   $('trim-open').title = cluster.canTrim ? '' : 'This learner may not ask for a trim (paxos.learner.can-trim).';
   $('upto').placeholder = learner ? `up to instance, such as ${learner.delivered}` : 'up to instance';
@@ -185,29 +202,6 @@ function tell(id, kind, text) {
   $(id).className = kind;
   $(id).textContent = text;
 }
-
-async function call(path, options) {
-  try {
-    const answer = await ask(path, { method: 'POST', ...options });
-    const body = await answer.json().catch(() => ({}));
-    return [answer.ok, body, body.detail ?? `status ${answer.status}`];
-  } catch (failure) {
-    return [false, {}, `this learner does not answer (${failure.message})`];
-  }
-}
-
-$('submit').addEventListener('submit', async (event) => {
-  event.preventDefault();
-  const start = performance.now();
-  tell('submitted', '', 'On its way…');
-  const [ok, place, problem] = await call('/api/values', { body: $('value').value });
-  if (ok) {
-    tell('submitted', 'good', `Decided at ${place.instance}:${place.index ?? '?'} after ${millis(performance.now() - start)}.`);
-    $('value').select();
-  } else {
-    tell('submitted', 'bad', problem);
-  }
-});
 
 const upto = () => {
   const instance = Number($('upto').value);
@@ -227,7 +221,7 @@ $('state-open').addEventListener('click', async (event) => {
   $('menu').hidePopover();
   $('state-text').textContent = 'Asking…';
   $('state').showModal();
-  $('state-text').textContent = await ask('/actuator/paxos').then((answer) => answer.json())
+  $('state-text').textContent = await call('/actuator/paxos').then((answer) => answer.json())
     .then((state) => JSON.stringify(state, null, 2), (failure) => `The service does not answer: ${failure.message}`);
 });
 
@@ -247,16 +241,29 @@ $('trim-form').addEventListener('submit', async (event) => {
     return;
   }
   tell('trimmed', '', 'Asking…');
-  const [ok, outcome, problem] = await call('/actuator/trim', {
+  const [ok, outcome, problem] = await post('/actuator/trim', {
     headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ instance }),
   });
   tell('trimmed', ok ? 'good' : 'bad', ok ? `Acceptors have trimmed up to ${outcome.acceptors.map((n) => (n < 0 ? 'no answer' : count(n))).join(', ')}.` : problem);
 });
 
+/** Moves the focus to a field of the log's page. In a narrow window an open value hides that field. */
+function focus(id) {
+  if (!address()) visit($('to-log').hash);
+  if (!$(id).offsetParent) go({ value: '' });
+  $(id).focus();
+}
+
 document.addEventListener('keydown', (event) => {
-  if (event.target.matches('input, textarea') || event.ctrlKey || event.metaKey || event.altKey
-    || document.querySelector('dialog[open]')) return;
-  const act = { s: () => $('value').focus(), '/': () => $('filter').focus(), p: () => stream.toggle() }[event.key];
+  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open], :popover-open')) return;
+  if (event.target.matches('input')) return;
+  const act = {
+    s: () => focus('value'),
+    '/': () => focus('filter'),
+    f: () => focus('prefix'),
+    p: () => address() && stream.toggle(),
+    Escape: () => address()?.value && go({ value: '' }),
+  }[event.key];
   if (act) {
     event.preventDefault();
     act();
@@ -272,5 +279,7 @@ async function watch() {
 }
 
 onToken(look);
+onAddress(showPage);
+onAddress(showValue);
 watch();
 stream.run();

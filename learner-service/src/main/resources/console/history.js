@@ -1,8 +1,11 @@
 // Reads the log page by page, in both directions. The learner filters by stream, so a page may lie far from the one before it.
 
 import { call } from './access.js';
+import { noteLog } from './address.js';
 
 const PAGE = 50;
+/** How long to wait after a failure that may pass. */
+export const RETRY_MILLIS = 1000;
 
 /** Turns what was typed into a position that a learner understands. A time without a zone is the browser's. */
 export function positionOf(text) {
@@ -10,8 +13,30 @@ export function positionOf(text) {
   return time && !Number.isNaN(time.getTime()) ? time.toISOString() : text;
 }
 
-/** The part of a query that names a stream; empty for all values. */
-export const streamQuery = (stream) => (stream ? `&stream=${encodeURIComponent(stream)}` : '');
+/** Makes a query of the parameters that are not empty. */
+export const queryOf = (parameters) => Object.entries(parameters).filter(([, value]) => value !== '')
+  .map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&');
+
+/** A read that failed. Its message is for the user. The status is 0 if the learner did not answer. */
+class ReadFailure extends Error {
+  constructor(status, problem) {
+    const lead = { 409: 'This address is of another log', 410: 'Retention has dropped this' }[status] ?? 'Not read';
+    super(`${lead}: ${problem.detail ?? (status ? `status ${status}` : 'the learner does not answer')}.`);
+    this.status = status;
+    this.problem = problem;
+    /** Whether the same read may succeed later, without the user's help. */
+    this.mayPass = status === 0 || status === 429 || status > 500;
+  }
+}
+
+/** Returns the JSON that the learner answers, in which logId is empty while it knows no log. Throws a ReadFailure. */
+export async function read(path, parameters, signal) {
+  const answer = await call(`${path}?${queryOf(parameters)}`, { signal }).catch(() => null);
+  const body = await answer?.json().catch(() => null);
+  signal.throwIfAborted();
+  if (!answer?.ok || !body) throw new ReadFailure(answer && !answer.ok ? answer.status : 0, body ?? {});
+  return { ...body, logId: noteLog(body.logId) };
+}
 
 /**
  * Reads the values before a position, or from it on.
@@ -19,27 +44,26 @@ export const streamQuery = (stream) => (stream ? `&stream=${encodeURIComponent(s
  * @return the values, the newest first; the positions at which older and newer ones continue; whether the log's beginning or its end
  *   was reached; whether retention has dropped what came before the beginning; and why the learner has stopped or paused, if it has
  */
-export async function readPage(from, backwards, stream, isWanted) {
+export async function readPage(from, backwards, { stream, log }, signal) {
   const values = [];
   // What is delivered during a long search must not fall between this page and the next newer one.
-  const start = from === 'latest' ? (await (await call('/api/values?from=latest')).json()).next ?? from : from;
+  const start = from === 'latest' ? (await read('/api/values', { from, log }, signal)).next : from;
   let next = start;
   let complete = true;
   for (;;) {
-    const answer = await call(`/api/values?limit=${PAGE - values.length}&order=${backwards ? 'newest' : 'oldest'}`
-      + `&from=${encodeURIComponent(next)}${streamQuery(stream)}`);
-    const page = await answer.json();
-    if (!answer.ok) throw new Error(page.detail);
+    const page = await read('/api/values',
+      { limit: PAGE - values.length, order: backwards ? 'newest' : 'oldest', from: next, stream, log }, signal);
     values.push(...page.values);
     next = page.next;
     complete &&= page.complete;
     const ended = backwards ? next === `${page.firstInstance}:0` : Number(next.split(':')[0]) > page.lastInstance;
-    if (ended || values.length >= PAGE || !isWanted()) {
+    if (ended || values.length >= PAGE) {
       // The values of an append come in their own order, in whichever direction the log is read.
       values.sort((a, b) => b.instance - a.instance || b.index - a.index);
       const [newest, oldest] = [values[0], values.at(-1)];
       return {
         values,
+        logId: page.logId,
         older: backwards ? next : oldest ? `${oldest.instance}:${oldest.index}` : next,
         newer: !backwards ? next : newest ? `${newest.instance}:${newest.index + 1}` : start,
         atBeginning: backwards ? ended : from === 'earliest' || !complete,

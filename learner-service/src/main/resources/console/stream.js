@@ -2,9 +2,11 @@
 // show, so when more than a page is left to read it skips to the newest instance, and says how much it left out. An application
 // that must see every value uses the WebSocket. While the user turns the pages of the history, the list stands still.
 
-import { call, onToken } from './access.js';
-import { positionOf, readPage, streamQuery } from './history.js';
-import { gap, row } from './values.js';
+import { onToken } from './access.js';
+import { go, onAddress } from './address.js';
+import { positionOf, read, readPage, RETRY_MILLIS } from './history.js';
+import { setOtherLog } from './submit.js';
+import { gap, matches, placeOf, row } from './values.js';
 
 const ROWS = 200;
 const PAGE = 100;
@@ -38,24 +40,30 @@ export class Stream {
     this.page = { older: 'latest', newer: 'latest' };
     /** The stream or prefix that the learner filters by; empty for all values. */
     this.stream = '';
+    /** The log that the list is of; empty until the address or the learner has named it. */
+    this.log = '';
+    /** The address that the list shows; null while the log's page is hidden. */
+    this.parts = null;
+    /** Why the list could not be read; null if it could. */
+    this.failure = null;
     /** Ends the reads that an earlier choice of the user has begun. */
     this.turn = new AbortController();
     $('older').addEventListener('click', () => this.older());
-    $('newer').addEventListener('click', () => this.turnTo(this.page.newer, false));
-    $('live').addEventListener('click', () => {
-      $('from').value = '';
-      this.browse();
-    });
+    $('newer').addEventListener('click', () => go({ from: this.page.newer, before: '' }));
+    $('live').addEventListener('click', () => this.browse({ from: '' }));
+    $('this-log').addEventListener('click', () => this.browse({ from: '', value: '', log: '' }));
     $('browse').addEventListener('submit', (event) => {
       event.preventDefault();
-      this.browse();
+      const stream = $('streams').value;
+      this.browse({ stream, from: positionOf($('from').value.trim()), ...(stream !== this.stream && { value: '' }) });
     });
     this.button.addEventListener('click', () => this.toggle());
     this.filter.addEventListener('input', () => {
       this.show();
       this.tell();
     });
-    onToken(() => this.begin());
+    onToken(() => this.load());
+    onAddress((parts) => this.follow(parts));
   }
 
   toggle() {
@@ -67,7 +75,6 @@ export class Stream {
   }
 
   async run() {
-    await this.begin();
     for (;;) {
       // A row that moved away under the mouse could not be opened.
       if (this.paused || !this.live || this.body.matches(':active')) {
@@ -78,79 +85,98 @@ export class Stream {
     }
   }
 
-  /** Shows the newest values there are, and then those that follow. */
-  async begin() {
-    const page = await this.turnTo('latest', true);
-    if (page) {
-      this.next = page.newer;
-      this.gap = 0;
-      this.setLive(true);
+  /** Reads the list anew if the address asks for other values than those that it shows. */
+  follow(parts) {
+    const before = this.parts;
+    this.parts = parts;
+    // An address may gain or lose the id of the log that is shown.
+    const sameLog = parts?.log === before?.log || (!this.failure && [this.log, ''].includes(parts?.log));
+    if (sameLog && ['stream', 'from', 'before'].every((part) => parts?.[part] === before?.[part])) {
+      this.markOpen();
+      return;
     }
+    $('streams').value = parts?.stream ?? '';
+    $('from').value = parts?.from ?? '';
+    this.load();
   }
 
-  /** Shows one page of the history. Returns it; null if it could not be read, or if the user has asked for another meanwhile. */
-  async turnTo(from, backwards) {
+  /** Goes where the user has asked to, and reads the list anew even if the address stays the same. */
+  browse(changes) {
+    const { turn } = this;
+    go({ before: '', ...changes });
+    if (this.turn === turn) this.load();
+  }
+
+  /** Shows the page of the history that the address names, or else the newest values and those that follow. */
+  async load() {
     this.turn.abort();
-    const turn = new AbortController();
-    this.turn = turn;
+    this.turn = new AbortController();
+    const { signal } = this.turn;
     this.setLive(false);
+    if (!this.parts) return;
+    const { stream, from, before, log } = this.parts;
+    Object.assign(this, { stream, log, entries: [], skipped: 0, gap: 0, full: false });
+    this.show();
+    this.setFailure(null);
     this.tell('Searching…');
     try {
-      const page = await readPage(from, backwards, this.stream, () => !turn.signal.aborted);
-      if (turn.signal.aborted) return null;
-      this.page = page;
+      const page = await readPage(from || before || 'latest', !from, this, signal);
+      Object.assign(this, { page, log: page.logId, next: page.newer });
       this.entries = page.values.map((value) => ({ value, row: row(value) }));
       this.show();
       $('older').disabled = page.atBeginning;
       $('newer').disabled = page.atEnd;
+      this.setLive(!from && !before);
       this.tell(page.atEnd && hindrance(page));
-      return page;
     } catch (failure) {
-      if (turn.signal.aborted) return null;
-      this.entries = [];
-      this.show();
-      this.tell(`Not read: ${failure.message || 'the learner does not answer'}.`);
-      // A learner that was away, or wanted a token, is asked again. A stream's name that it has refused is not.
-      if (from === 'latest' && !this.stream) setTimeout(() => turn.signal.aborted || this.begin(), 1000);
-      return null;
+      if (signal.aborted) return;
+      this.setFailure(failure);
+      if (failure.mayPass) setTimeout(() => signal.aborted || this.load(), RETRY_MILLIS);
     }
+  }
+
+  setFailure(failure) {
+    this.failure = failure;
+    const isOtherLog = failure?.status === 409;
+    $('this-log').hidden = !isOtherLog;
+    setOtherLog(isOtherLog);
+    this.state.classList.toggle('bad', Boolean(failure));
+    if (!failure) return;
+    $('older').disabled = true;
+    $('newer').disabled = true;
+    this.setLive(false);
+    this.tell();
   }
 
   setLive(live) {
     this.live = live;
     $('live').disabled = live;
     this.button.disabled = !live;
-    if (live) this.tell();
   }
 
   older() {
     const oldest = this.entries.findLast((entry) => entry.value)?.value;
-    return this.turnTo(this.live && oldest ? `${oldest.instance}:${oldest.index}` : this.page.older, true);
-  }
-
-  browse() {
-    this.stream = $('streams').value;
-    const from = $('from').value.trim();
-    return from ? this.turnTo(positionOf(from), false) : this.begin();
+    go({ from: '', before: this.live && oldest ? placeOf(oldest) : this.page.older });
   }
 
   async read() {
     const { signal } = this.turn;
     try {
-      const answer = await call(`/api/values?limit=${PAGE}&wait=10000&from=${encodeURIComponent(this.next)}${streamQuery(this.stream)}`, { signal });
-      const page = await answer.json();
-      if (answer.status === 410) {
-        this.skipTo(page.firstInstance);
-        return;
-      }
-      if (!answer.ok) throw new Error(page.detail);
+      const page = await read('/api/values',
+        { limit: PAGE, wait: 10000, from: this.next, stream: this.stream, log: this.log }, signal);
       if (this.paused || signal.aborted) return;
       const restMillis = this.take(page);
       await pause(page.stopped ? STOPPED_REST_MILLIS : restMillis);
     } catch (failure) {
       if (signal.aborted) return;
-      this.tell(`Not connected: ${failure.message || 'the learner does not answer'}. Trying again.`);
-      await pause(1000);
+      if (failure.status === 410) {
+        this.skipTo(failure.problem.firstInstance);
+      } else if (failure.status === 409) {
+        this.setFailure(failure);
+      } else {
+        this.tell(`${failure.message} Trying again.`);
+        await pause(RETRY_MILLIS);
+      }
     }
   }
 
@@ -191,7 +217,8 @@ export class Stream {
     const dropped = this.page.atBeginning && this.page.dropped ? ' Retention has dropped what came before.' : '';
     const found = this.filter.value.trim() ? ' Find searches only the rows of this list.' : '';
     const listed = this.live ? `The newest first.${skipped}` : 'A page of the history, the newest first.';
-    this.state.textContent = trouble || (this.paused && this.live ? 'Paused; the log continues, and so will this list.'
+    this.state.textContent = trouble || this.failure?.message || (this.paused && this.live
+      ? 'Paused; the log continues, and so will this list.'
       : `${this.entries.length ? listed : empty}${dropped}${found}`);
   }
 
@@ -201,16 +228,21 @@ export class Stream {
     dropped.forEach((gone) => gone.row.remove());
     if (dropped.length) $('older').disabled = false;
     this.body.prepend(...this.wanted(entries.slice(0, ROWS)));
+    this.markOpen();
   }
 
   show() {
     this.body.replaceChildren(...this.wanted(this.entries));
+    this.markOpen();
+  }
+
+  markOpen() {
+    for (const tr of this.body.rows) tr.classList.toggle('open', tr.dataset.place === this.parts?.value);
   }
 
   /** The rows of those that the filter lets through. */
   wanted(entries) {
     const words = this.filter.value.trim().toLowerCase();
-    return entries.filter(({ value: v }) => !words || (v && (v.value.toLowerCase().includes(words)
-      || v.session === words || String(v.instance) === words || `${v.instance}:${v.index}` === words))).map((entry) => entry.row);
+    return entries.filter(({ value }) => !words || (value && matches(value, words))).map((entry) => entry.row);
   }
 }

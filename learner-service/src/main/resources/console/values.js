@@ -1,7 +1,8 @@
-// Shows values so that no two look the same: what cannot be seen has a name, and what is long can be opened and copied.
+// Shows values so that no two look the same: what cannot be seen has a name, and what is long can be opened.
+
+import { link, toStream } from './address.js';
 
 const CHARACTERS_SHOWN = 120;
-const $ = (id) => document.getElementById(id);
 const utf8 = new TextEncoder();
 
 /** Blanks at the ends, control and format characters, and blanks that are no space; but not those that scripts need within words. */
@@ -9,27 +10,36 @@ const UNSEEN = /(^\s+|\s+$|(?![\t\n\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?![
 const NAMES = { ' ': '␣', '\t': '⇥', '\n': '↵' };
 const nameOf = (character) => NAMES[character] ?? `U+${character.codePointAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
 
+export const placeOf = ({ instance, index }) => `${instance}:${index}`;
+export const millis = (n) => (n == null ? '–' : `${n < 10 ? n.toFixed(2) : Math.round(n)} ms`);
+
 /** How many bytes a value has. */
 export function bytesOf({ value, encoding }) {
   return encoding ? value.length / 4 * 3 - (value.match(/=*$/)[0].length) : utf8.encode(value).length;
 }
 
 // Isolated, so that a mark says nothing of the direction of the text around it.
-function mark(text) {
-  const element = document.createElement('bdi');
-  element.className = 'mark';
-  element.textContent = text;
-  return element;
+const mark = (text) => element('bdi', 'mark', text);
+
+/** The nodes that show a text. Every second part of it is what the expression found. */
+function marked(text) {
+  if (!text) return [mark('empty')];
+  return text.split(UNSEEN).map((part, i) => (i % 2 ? mark([...part].map(nameOf).join('')) : part));
 }
 
-/** The nodes that show a value, or its beginning. */
-function shown({ value, encoding }) {
-  if (!value) return [mark('empty')];
-  // Not half a surrogate pair.
-  const text = value.slice(0, CHARACTERS_SHOWN).replace(/[\ud800-\udbff]$/, '');
-  if (encoding) return [mark('bytes, in base64'), ` ${text}`];
-  // Every second part is what the expression found.
-  return text.split(UNSEEN).map((part, i) => (i % 2 ? mark([...part].map(nameOf).join('')) : part));
+/** Does not end in half a surrogate pair. */
+const beginning = (text) => text.slice(0, CHARACTERS_SHOWN).replace(/[\ud800-\udbff]$/, '');
+
+/** Shows a name or a header's text, isolated from the direction of the text around it. */
+export const visible = (text) => element('bdi', '', ...marked(text));
+
+export const streamLink = (name) => link(toStream(name), visible(name));
+
+function element(tag, className, ...content) {
+  const made = document.createElement(tag);
+  if (className) made.className = className;
+  made.append(...content);
+  return made;
 }
 
 /** The time of day, and the date too where it is not today's. */
@@ -42,73 +52,33 @@ export function clock(time) {
 
 /** A row of the list. */
 export function row(value) {
-  const tr = document.createElement('tr');
-  const cells = [open(value, `${value.instance}:${value.index}`), clock(value.time)].map((content) => {
-    const td = document.createElement('td');
-    td.append(content);
-    return td;
-  });
-  const last = document.createElement('td');
-  last.dir = 'auto';
-  last.append(...shown(value));
+  const opens = { value: placeOf(value) };
+  const text = element('td', 'text', ...(value.encoding
+    ? [mark('bytes, in base64'), ` ${beginning(value.value)}`] : marked(beginning(value.value))));
+  text.dir = 'auto';
   if (value.value.length > CHARACTERS_SHOWN) {
-    last.append('… ', open(value, `all ${bytesOf(value).toLocaleString()} bytes`));
+    text.append('… ', link(opens, `all ${bytesOf(value).toLocaleString()} bytes`));
   }
-  if (value.streams) {
-    const streams = document.createElement('div');
-    streams.className = 'streams';
-    streams.append(...value.streams.map((name) => {
-      const element = document.createElement('bdi');
-      element.append(...shown({ value: name }));
-      return element;
-    }));
-    last.append(streams);
-  }
-  tr.append(...cells, last);
+  const headers = Object.entries(value.headers ?? {})
+    .map(([name, content]) => element('div', '', element('span', 'soft', visible(name), ': '), visible(content)));
+  const tr = element('tr', '', element('td', 'place', link(opens, opens.value)),
+    element('td', 'time', clock(value.time)), element('td', 'streams', ...(value.streams ?? []).map(streamLink)),
+    element('td', 'headers', ...headers), text);
+  tr.dataset.place = opens.value;
   return tr;
 }
 
 /** A row that stands for instances that the list left out. */
 export function gap(instances) {
-  const tr = document.createElement('tr');
-  tr.className = 'gap';
-  tr.append(...['', '', `${instances.toLocaleString()} instances left out`].map((text) => {
-    const td = document.createElement('td');
-    td.textContent = text;
-    return td;
-  }));
-  return tr;
+  const td = element('td', 'soft', `${instances.toLocaleString()} instances left out`);
+  td.colSpan = 5;
+  return element('tr', '', td);
 }
 
-function open(value, text) {
-  const button = document.createElement('button');
-  button.type = 'button';
-  button.className = 'link';
-  button.textContent = text;
-  button.addEventListener('click', () => {
-    $('whole-title').textContent = `Value ${value.instance}:${value.index}`;
-    $('whole-about').textContent = `Number ${value.number} of session ${value.session}, ${bytesOf(value).toLocaleString()} bytes`
-      + `${value.encoding ? ' that are not text, in base64' : ''}${value.time ? `, at ${value.time}` : ''}.`;
-    const labels = [...(value.streams ?? []).map((name) => `stream ${JSON.stringify(name)}`),
-      ...Object.entries(value.headers ?? {}).map(([name, text]) => `header ${JSON.stringify(name)}: ${JSON.stringify(text)}`)];
-    $('whole-labels').textContent = labels.join('\n');
-    $('whole-labels').hidden = !labels.length;
-    $('whole-value').textContent = value.value;
-    $('whole-copied').textContent = '';
-    $('whole').showModal();
-  });
-  return button;
+/** Whether a value has these words, which are in lower case, in its text, streams or headers, or is named by them. */
+export function matches(value, words) {
+  const headers = Object.entries(value.headers ?? {})
+    .flatMap(([name, text]) => [`${name}: ${text}`, `${name}:${text}`]);
+  return [value.session, String(value.instance), placeOf(value)].includes(words)
+    || [value.value, ...value.streams ?? [], ...headers].some((text) => text.toLowerCase().includes(words));
 }
-
-// Browsers have navigator.clipboard only on pages that came by TLS or from this machine.
-$('whole-copy').addEventListener('click', () => {
-  const exact = (event) => {
-    event.clipboardData.setData('text/plain', $('whole-value').textContent);
-    event.preventDefault();
-  };
-  getSelection().selectAllChildren($('whole-value'));
-  document.addEventListener('copy', exact, { once: true });
-  const copied = document.execCommand('copy');
-  document.removeEventListener('copy', exact);
-  $('whole-copied').textContent = copied ? 'Copied.' : 'The browser did not copy it.';
-});

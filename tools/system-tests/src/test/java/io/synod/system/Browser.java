@@ -15,6 +15,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriver.Navigation;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -75,6 +76,11 @@ final class Browser implements AutoCloseable {
     void open(String url, int width, int height, boolean dark) {
         show(width, height, dark);
         driver.get(url);
+    }
+
+    /** Returns the browser's buttons for back, forward and reload. */
+    Navigation navigate() {
+        return driver.navigate();
     }
 
     /** Gives the window another size, and light or dark colours. WebDriver itself can do neither for a phone. */

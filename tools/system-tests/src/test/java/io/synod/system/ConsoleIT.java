@@ -1,11 +1,18 @@
 package io.synod.system;
 
+import static io.synod.system.ConsolePage.HEIGHT;
+import static io.synod.system.ConsolePage.PHONE_HEIGHT;
+import static io.synod.system.ConsolePage.PHONE_WIDTH;
+import static io.synod.system.ConsolePage.SOON;
+import static io.synod.system.ConsolePage.WIDTH;
+import static io.synod.system.ConsolePage.copied;
+import static io.synod.system.ConsolePage.picture;
+import static io.synod.system.ConsolePage.says;
+import static io.synod.system.ConsolePage.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.torture.DatagramDrop;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,12 +30,6 @@ import org.openqa.selenium.Keys;
 @Tag(Tags.CONSOLE)
 @Isolated("the page calls slow services unhealthy")
 class ConsoleIT {
-
-    private static final Duration SOON = Duration.ofSeconds(30);
-    private static final int WIDTH = 1_240;
-    private static final int HEIGHT = 1_000;
-    private static final int PHONE_WIDTH = 390;
-    private static final int PHONE_HEIGHT = 844;
 
     @TempDir
     private Path directory;
@@ -50,6 +51,8 @@ class ConsoleIT {
             aLongValueIsOpenedAndCopied(browser);
             aTrimIsExplainedAndDone(cluster, browser);
             underLoadTheListSkipsToTheNewest(cluster, browser);
+            browser.click("#to-cluster");
+            browser.await("the plots are drawn", SOON, "document.querySelectorAll('.plot canvas').length === 4");
             picture(browser, "healthy");
             aLeaderThatIsKilledIsMissedAndReplaced(cluster, browser);
             aLearnerThatIsHeldIsSaidToBeBehind(cluster, browser);
@@ -82,6 +85,7 @@ class ConsoleIT {
                 browser.type("s", "no room for this", Keys.ENTER);
                 browser.await("the page says that the value is not taken", SOON,
                         "document.getElementById('submitted').textContent.includes('certainly not submitted')");
+                browser.click("#to-cluster");
                 picture(browser, "overloaded");
                 assertThat(cut.dropped()).isPositive();
             }
@@ -102,17 +106,20 @@ class ConsoleIT {
             browser.open("http://127.0.0.1:" + cluster.httpPort("learner-0") + "/", WIDTH, HEIGHT, false);
             verdict(browser, "A token is needed.");
             picture(browser, "token");
+            browser.click("#to-log");
+            says(browser, "#names-state", "token");
             enter(browser, "x".repeat(43));
             access(browser, "This token is not known here.");
             enter(browser, guarded.token("reader"));
             verdict(browser, "Healthy.");
+            says(browser, "#names-state", "No value has a stream yet.");
             browser.type("s", "from who may not", Keys.ENTER);
             access(browser, "takes the role submitter, and the token of reader has the role reader");
             enter(browser, guarded.token("operator"));
             browser.evaluate("document.activeElement.blur()");
             aValueIsSubmittedByKeysAndArrives(browser);
             assertThat(browser.evaluate("document.cookie + location.href + localStorage.length"))
-                    .isEqualTo("http://127.0.0.1:" + cluster.httpPort("learner-0") + "/0");
+                    .isEqualTo("http://127.0.0.1:" + cluster.httpPort("learner-0") + "/#log0");
             browser.click("[popovertarget=menu]");
             browser.click("#state-open");
             browser.await("the state is shown", SOON,
@@ -132,7 +139,15 @@ class ConsoleIT {
             browser.open(proxy.url() + "/console/index.html", WIDTH, HEIGHT, false);
             verdict(browser, "Healthy.");
             aValueIsSubmittedByKeysAndArrives(browser);
-            browser.click("nav a");
+            browser.click("#streams");
+            browser.type("a/b", Keys.ENTER);
+            browser.click("#value");
+            browser.type(Keys.END, "!", Keys.ENTER);
+            says(browser, "#names", "a/b");
+            browser.click("#submitted a");
+            browser.navigate().refresh();
+            says(browser, "#whole-value", "!");
+            browser.click("#to-api");
             browser.await("the calls are listed", SOON, "document.getElementById('back')?.hidden === false");
             assertThat(browser.text("#calls")).contains(proxy.url() + "/api/values");
             browser.click("#back");
@@ -149,57 +164,7 @@ class ConsoleIT {
     }
 
     private static void access(Browser browser, String words) {
-        browser.await("the page says: " + words, SOON,
-                "document.getElementById('access-state').textContent.includes('" + words + "')");
-    }
-
-    private static void verdict(Browser browser, String words) {
-        browser.await("the page says: " + words, SOON,
-                "document.querySelector('#verdict strong')?.textContent.includes('" + words + "')");
-    }
-
-    @Test
-    void theConsoleBrowsesTheHistoryOfAStreamAndShowsConsumersAndEachReplicaOnce() {
-        Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "1");
-                Browser browser = Browser.start(profile)) {
-            for (int i = 0; i < 120; i++) {
-                cluster.post("replica-0", "/api/values?stream=" + (i < 60 ? "%3Cb%3Eold" : "new"), "v" + i)
-                        .requireStatus(201);
-            }
-            cluster.synod().run("consumers", "set", "<i>billing", "earliest").requireOk();
-            browser.open("http://127.0.0.1:" + cluster.httpPort("replica-0") + "/", WIDTH, HEIGHT, false);
-            awaitRows(browser, "v119", 50);
-            browser.click("#streams");
-            browser.type("<b>old", Keys.ENTER);
-            awaitRows(browser, "v59", 50);
-            assertThat(browser.text("#stream .streams")).isEqualTo("<b>old");
-            picture(browser, "history");
-            browser.click("#older");
-            awaitRows(browser, "v9", 10);
-            browser.click("#newer");
-            awaitRows(browser, "v59", 50);
-            browser.click("#from");
-            browser.type("2020-01-01 12:00", Keys.ENTER);
-            awaitRows(browser, "v49", 50);
-            browser.click("#live");
-            cluster.post("replica-0", "/api/values?stream=%3Cb%3Eold", "v120").requireStatus(201);
-            browser.await("the stream is followed", SOON,
-                    "document.querySelector('#stream td:nth-child(3)')?.firstChild.textContent === 'v120'");
-            browser.await("the consumer is shown", SOON,
-                    "/<i>billing[0-9:]+121/.test(document.getElementById('consumers').textContent)");
-            assertThat(browser.text("#kept")).contains("replica-0", "2.0 GB", "7 days");
-            assertThat(
-                    browser.evaluate("String(document.querySelectorAll('#replicas tr, #acceptors tr:has(td)').length)"))
-                    .isEqualTo("2");
-            assertThat(browser.complaints()).isEmpty();
-        }
-    }
-
-    private static void awaitRows(Browser browser, String first, int count) {
-        browser.await(count + " rows from " + first, SOON,
-                "document.querySelector('#stream td:nth-child(3)')?.firstChild.textContent === '" + first
-                        + "' && document.querySelectorAll('#stream tbody tr').length === " + count);
+        says(browser, "#access-state", words);
     }
 
     private static void aValueIsSubmittedByKeysAndArrives(Browser browser) {
@@ -223,7 +188,7 @@ class ConsoleIT {
         String values = "['', '  ', 'a\\u200bb', 'ab ', '\\u05d0\\u05d1!', new Uint8Array([255]), 'end']";
         browser.evaluate("(async () => { for (const body of " + values
                 + ") await fetch('/api/values', { method: 'POST', body }); })()");
-        String cells = "[...document.querySelectorAll('#stream td:nth-child(3)')].slice(0, 7).reverse()";
+        String cells = "[...document.querySelectorAll('#stream .text')].slice(0, 7).reverse()";
         browser.await("the values are there", SOON, cells + ".at(-1)?.textContent === 'end'");
         assertThat(browser.evaluate(cells + ".map((cell) => cell.textContent).join('|')"))
                 .isEqualTo("empty|\u2423\u2423|aU+200Bb|ab\u2423|\u05d0\u05d1!|bytes, in base64 /w==|end");
@@ -233,17 +198,13 @@ class ConsoleIT {
 
     private static void aLongValueIsOpenedAndCopied(Browser browser) {
         browser.evaluate("fetch('/api/values', { method: 'POST', body: '\u00e4\\r\\n'.repeat(1000) }).then(() => '')");
-        String all = "document.querySelector('#stream td:nth-child(3) button')";
+        String all = "document.querySelector('#stream .text a')";
         browser.await("the value is there with its size", SOON, all + "?.textContent === 'all 4,000 bytes'");
-        browser.evaluate(
-                "addEventListener('copy', (event) => { window.copied = event.clipboardData.getData('text/plain'); })");
-        browser.click("#stream td:nth-child(3) button");
-        browser.click("#whole-copy");
-        assertThat(browser.text("#whole-copied")).isEqualTo("Copied.");
+        browser.click("#stream .text a");
+        says(browser, "#whole-about", "4,000 bytes");
+        copied(browser, "#whole-copy");
         assertThat(browser.evaluate("String(window.copied === '\u00e4\\r\\n'.repeat(1000))")).isEqualTo("true");
-        browser.evaluate("document.getElementById('whole').close()");
-        // The click has scrolled the list, and the pictures should show the newest values.
-        browser.evaluate("document.getElementById('stream').closest('div').scrollTo(0, 0)");
+        browser.click("#whole-close");
     }
 
     /** Ten seconds are not enough to read all that came, page by page. */
@@ -253,7 +214,7 @@ class ConsoleIT {
                 "document.getElementById('stream-state').textContent.includes('instances were left out')");
         browser.evaluate("fetch('/api/values', { method: 'POST', body: 'the newest' }).then(() => '')");
         browser.await("the newest value is the first", Duration.ofSeconds(10),
-                "document.querySelector('#stream td:nth-child(3)').textContent === 'the newest'");
+                "document.querySelector('#stream .text').textContent === 'the newest'");
     }
 
     private static void aTrimIsExplainedAndDone(ProcessCluster cluster, Browser browser) {
@@ -299,6 +260,9 @@ class ConsoleIT {
         assertThat(browser.evaluate("[...document.querySelectorAll('.scroll')].filter((part) => part.scrollWidth"
                 + " > part.clientWidth).map((part) => part.firstElementChild.id).join()")).as("tables cut off")
                 .isEmpty();
+        browser.click("#to-log");
+        says(browser, "#stream-state", "The newest first.");
+        assertThat(browser.evaluate("document.documentElement.scrollWidth")).isEqualTo(String.valueOf(PHONE_WIDTH));
     }
 
     private static void theApiHasAnIndexAnchorsAndAWayBack(ProcessCluster cluster, Browser browser) {
@@ -315,33 +279,7 @@ class ConsoleIT {
         verdict(browser, "Healthy.");
     }
 
-    /** Waits until the page is drawn anew. */
-    private static void settled(Browser browser) {
-        browser.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(''))))");
-    }
-
     private static void load(ProcessCluster cluster, String outstanding) {
         cluster.synod().run("client", "-o", outstanding, "--duration", "4s").requireOk();
-    }
-
-    private static void picture(Browser browser, String name) {
-        String folder = System.getProperty("synod.screenshots");
-        if (folder != null) {
-            try {
-                Files.createDirectories(Path.of(folder));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            browser.screenshot(Path.of(folder, "console-" + name + ".png"));
-            browser.show(WIDTH, HEIGHT, true);
-            settled(browser);
-            browser.screenshot(Path.of(folder, "console-" + name + "-dark.png"));
-            for (boolean dark : new boolean[] {false, true}) {
-                browser.show(PHONE_WIDTH, PHONE_HEIGHT, dark);
-                settled(browser);
-                browser.screenshot(Path.of(folder, "console-" + name + "-phone" + (dark ? "-dark" : "") + ".png"));
-            }
-            browser.show(WIDTH, HEIGHT, false);
-        }
     }
 }

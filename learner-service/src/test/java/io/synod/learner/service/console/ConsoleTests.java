@@ -50,7 +50,7 @@ class ConsoleTests {
         Set<String> seen = new TreeSet<>();
         look("/", seen);
         look("/api.html", seen);
-        assertThat(seen).contains("/console/console.js", "/console/plots.js",
+        assertThat(seen).contains("/console/console.js", "/console/plots.js", "/console/log.css",
                 "/console/stream.js", "/console/lib/uPlot.iife.min.js", "/console/lib/uPlot.min.css", "/openapi.json",
                 "/console/api.js", "/actuator/prometheus");
     }
