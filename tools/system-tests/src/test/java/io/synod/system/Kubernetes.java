@@ -73,6 +73,8 @@ final class Kubernetes implements AutoCloseable {
 
     @Override
     public void close() {
-        run("kubectl delete namespace " + namespace);
+        // Kubernetes would look at the namespace again only minutes later, if pods with a long grace period were left.
+        run("kubectl delete statefulsets,deployments,jobs,pods --all && kubectl delete pods --all"
+                + " && kubectl delete namespace " + namespace);
     }
 }

@@ -50,7 +50,6 @@ class KubernetesIT {
             shrink(cluster, load);
 
             assertThat(cluster.run(SECRETS)).isEqualTo(secrets);
-            rotateTheKeys(cluster, load);
         }
     }
 
@@ -136,7 +135,8 @@ class KubernetesIT {
 
     private static void shrink(Kubernetes cluster, KubernetesLoad load) {
         Set<String> before = load.logged();
-        assertThat(cluster.attempt("helm upgrade synod deploy/helm/synod").output()).contains("would stop synod-3");
+        assertThat(cluster.attempt("helm upgrade synod deploy/helm/synod --set javaOptions=-Da=b").output())
+                .contains("would stop synod-3");
         cluster.run(SYNOD + "members remove replica 4 --deadline 5m");
         cluster.run(SYNOD + "members remove replica 3 --deadline 5m");
         cluster.run("kubectl wait --for=condition=Ready=false --timeout=1m pod/synod-3");
@@ -147,14 +147,16 @@ class KubernetesIT {
         assertThat(load.logged()).containsAll(before);
     }
 
-    /** The application keeps its copy of the first key, and is told why it can write no more. */
-    private static void rotateTheKeys(Kubernetes cluster, KubernetesLoad load) {
+    /** A client that keeps its copy of the first key is told why it can write no more. */
+    private static void rotateTheKeys(Kubernetes cluster) {
+        cluster.run(SYNOD + "keygen --client /etc/synod/cluster/cluster.keys --file /tmp/old.keys");
         for (String step : List.of("add", "promote", "retire")) {
             cluster.run(SYNOD + "secrets " + step + " synod | kubectl replace -f -");
         }
         cluster.await(SYNOD + "status | tr '\\n' ' ' | grep 'Healthy.*sealed with key 2' | grep -v rotation");
         cluster.run(SYNOD + "submit under-the-new-key");
-        assertThat(load.synod("submit under-the-old-key").output()).contains("seals datagrams with its key 2");
+        assertThat(cluster.attempt("kubectl exec synod-0 -- env PAXOS_SECURITY_KEYFILE=/tmp/old.keys synod submit old")
+                .output()).contains("seals datagrams with its key 2");
     }
 
     private static void requireWhole(Kubernetes cluster, KubernetesLoad load, int members) {
@@ -166,7 +168,7 @@ class KubernetesIT {
     }
 
     @Test
-    void httpUsesTheCertificateOfASecret() {
+    void aReleaseWithTlsRotatesItsKeys() {
         Requirement.OPENSSL.orSkip(getClass(), Commands.exists("openssl"));
         try (Kubernetes cluster = new Kubernetes(getClass(), "synod")) {
             cluster.run("""
@@ -181,6 +183,8 @@ class KubernetesIT {
             cluster.run(SYNOD + "submit hello");
             assertThat(cluster.run("kubectl exec synod-1 -- synod tail")).contains("\thello\n");
             assertThat(cluster.attempt("kubectl exec synod-0 -- env -u SYNOD_CA_FILE synod tail").exit()).isNotZero();
+
+            rotateTheKeys(cluster);
         }
     }
 

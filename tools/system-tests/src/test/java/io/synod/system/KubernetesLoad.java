@@ -72,11 +72,6 @@ final class KubernetesLoad implements AutoCloseable {
         own.await("kubectl exec load -- test -s /tmp/udp -a -s /tmp/http");
     }
 
-    /** Runs a command of the command line in the application's pod. */
-    Commands.Ended synod(String arguments) {
-        return own.attempt("kubectl exec load -- synod " + arguments);
-    }
-
     /** Waits until both doors have acknowledged more values. */
     void awaitProgress() {
         for (String door : List.of("udp", "http")) {
