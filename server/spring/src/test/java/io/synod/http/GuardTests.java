@@ -200,7 +200,7 @@ class GuardTests {
     void theAuditLogSaysWhoDidWhatInOneLineWithoutAnySecret() throws IOException {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/actuator/trim\r\nx=\"1\"");
         request.setServletPath("/actuator/trim");
-        request.setQueryString("ticket=secret");
+        request.setQueryString("password=secret");
         request.addHeader("Authorization", "Bearer " + "secret".repeat(8));
         String token = new HttpToken("ops", HttpRole.OPERATOR, HttpToken.hashOf("secret".repeat(8))).entry();
         Guard guard = Guard.ofService(

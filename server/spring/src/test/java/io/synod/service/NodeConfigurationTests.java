@@ -131,7 +131,8 @@ class NodeConfigurationTests {
                 assertThat(quorum.getDetails()).containsEntry("acceptor",
                         "does not vote yet: waits for acceptor 1, acceptor 2");
             });
-            assertThat(health(context.getBean("membershipHealthIndicator")).getStatus()).isEqualTo(Status.UP);
+            assertThat(health(context.getBean("membershipHealthIndicator")).getDetails()).containsEntry("acceptor",
+                    "does not vote yet: waits for acceptor 1, acceptor 2");
             NodeViews rejoining = idleViews(context.getBean(ServerNode.class));
             assertThat(health(NodeHealth.membership(rejoining))).satisfies(membership -> {
                 assertThat(membership.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
