@@ -60,6 +60,23 @@ class MockLog:
             self.entries = [entry for entry in self.entries if entry["instance"] <= last]
             self.keys = {key: use for key, use in self.keys.items() if use[0] <= last}
 
+    def streams(self, query: dict[str, list[str]], frozen_at: int | None) -> Json:
+        last, limit = frozen_at or self.last, int(query["limit"][0])
+        ends = {
+            name: {"name": name, "position": f"{entry['instance']}:{entry['index']}", "time": "2026-01-02T03:04:05Z"}
+            for entry in self.entries
+            for name in entry.get("streams", ())
+            if self.first <= entry["instance"] <= last
+        }
+        names = sorted(name for name in ends if name.startswith(query["prefix"][0]) and name > query["after"][0])
+        return {
+            "streams": [ends[name] for name in names[:limit]],
+            "next": names[limit - 1] if len(names) > limit else None,
+            "logId": self.id,
+            "lastInstance": last,
+            "complete": self.first == 1,
+        }
+
     def _is_other(self, log: str, place: Place) -> bool:
         return log != self.id and (log != FIRST_LOG or place > (self._kept + 1, 0))
 
@@ -212,6 +229,8 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer({"log": log.id, "instance": log.last})
         elif url.path == "/api/values" and host.serves_reads:
             self._answer(log.page(parse_qs(url.query), host.frozen_at))
+        elif url.path == "/api/streams" and host.serves_reads:
+            self._answer(log.streams(parse_qs(url.query, keep_blank_values=True), host.frozen_at))
         elif url.path == "/api/consumers" and host.serves_reads:
             consumers = [{"name": name, "position": place} for name, place in log.consumers.items()]
             self._answer({"logId": log.id, "consumers": consumers})

@@ -8,6 +8,7 @@ import { InvalidRequestError } from './errors.js';
 import type { Position } from './position.js';
 import { NoSuchServiceError } from './problems.js';
 import { Stream } from './stream.js';
+import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
 import type { Transport } from './transport.js';
 
 export interface ConnectOptions<T> {
@@ -92,6 +93,16 @@ export class Log<T> {
   /** Selects up to 16 streams. A name that ends in `*` selects all with that prefix, and no name the whole log. */
   stream(...names: string[]): Stream<T> {
     return new Stream(this.#cluster, this.#appender, this.#codec, requireNames(names));
+  }
+
+  /**
+   * Returns a page of the streams that have a retained value. It takes into account every append that was acknowledged
+   * to any client before the call.
+   *
+   * @throws InvalidRequestError, UnavailableError
+   */
+  listStreams(options: ListOptions = {}): Promise<StreamPage> {
+    return listStreams(this.#cluster, options);
   }
 
   /** Returns the consumer of that name. It reads the streams that {@link stream} would select. */

@@ -91,6 +91,8 @@ export class MockHost {
   hangs = false;
   cutOffAt: number | undefined;
   paused: string | undefined;
+  /** Makes lists of streams end at an earlier instance than the host's read point. */
+  indexedUpTo: number | undefined;
   /** A host of a version before 0.4.0 does not name the log in an outcome. */
   isOutdated = false;
   /** How many handshakes a hung host has left unanswered, and the client has not given up. */
@@ -173,6 +175,8 @@ export class MockHost {
         const consumers = [...this.log.consumers].map(([name, position]) => ({ name, position }));
         return { logId: this.log.id, consumers };
       }
+      case '/api/streams':
+        return this.#streams(searchParams);
       case '/api/appends': {
         const body = Buffer.concat(await request.toArray() as Buffer[]).toString();
         return this.#append(JSON.parse(body) as Append, String(request.headers['idempotency-key']));
@@ -185,6 +189,23 @@ export class MockHost {
         return this.#page(searchParams);
       }
     }
+  }
+
+  #streams(query: URLSearchParams) {
+    const lastInstance = this.indexedUpTo ?? this.cutOffAt ?? this.log.last;
+    const ends = new Map(this.log.entries.filter(({ instance }) => instance >= this.first && instance <= lastInstance)
+      .flatMap(({ streams = [], instance, index, time }) =>
+        streams.map((name) => [name, { name, position: `${instance}:${index}`, time }] as const)));
+    const names = [...ends.keys()].sort()
+      .filter((name) => name.startsWith(query.get('prefix') ?? '') && name > (query.get('after') ?? ''));
+    const limit = Number(query.get('limit'));
+    return {
+      streams: names.slice(0, limit).map((name) => ends.get(name)),
+      next: names.length > limit ? names[limit - 1] : null,
+      logId: this.log.id,
+      lastInstance,
+      complete: this.first === 1,
+    };
   }
 
   #page(query: URLSearchParams) {

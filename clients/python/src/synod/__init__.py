@@ -16,7 +16,7 @@ from ._errors import (
     UnavailableError,
     UnknownOutcomeError,
 )
-from ._history import Entry, History
+from ._history import Entry, History, StreamPage, StreamSummary
 from ._plain import Consumer, Follower, Log, Receipt, Stream, connect
 from ._position import Position
 
@@ -42,6 +42,8 @@ __all__ = [
     "Position",
     "Receipt",
     "Stream",
+    "StreamPage",
+    "StreamSummary",
     "SynodError",
     "UnavailableError",
     "UnknownOutcomeError",

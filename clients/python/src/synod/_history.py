@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar
 
 from ._codec import Codec
 from ._errors import DecodeError
-from ._position import Position
+from ._position import Position, position_at
 
 T = TypeVar("T")
 
@@ -43,6 +43,28 @@ class History(Generic[T]):
 
 
 @dataclass(frozen=True, slots=True)
+class StreamSummary:
+    """A stream, with the position and the time of its last value."""
+
+    name: str
+    position: Position
+    time: datetime | None
+    """The log's time at that value, in UTC, if the log has recorded one."""
+
+
+@dataclass(frozen=True, slots=True)
+class StreamPage:
+    """A page of the list of streams."""
+
+    streams: list[StreamSummary]
+    """In the order of the names' bytes in UTF-8."""
+    next: str | None
+    """The `after` of the next page. Only `None` ends the list, because a page may be short or empty."""
+    is_complete: bool
+    """False if retention has dropped values. A stream without a retained value is not listed."""
+
+
+@dataclass(frozen=True, slots=True)
 class Page:
     """A page of the API. Its values are still as JSON has them."""
 
@@ -60,5 +82,14 @@ def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
         error = DecodeError(f"the value at {position} cannot be decoded: {cause}")
         error.position = position
         raise error from cause
-    time = datetime.fromisoformat(raw["time"]) if "time" in raw else None
-    return Entry(value, position, tuple(raw.get("streams", ())), raw.get("headers", {}), time)
+    return Entry(value, position, tuple(raw.get("streams", ())), raw.get("headers", {}), _time_of(raw))
+
+
+def decode_streams(page: Mapping[str, Any]) -> StreamPage:
+    log = page["logId"]
+    streams = [StreamSummary(raw["name"], position_at(log, raw["position"]), _time_of(raw)) for raw in page["streams"]]
+    return StreamPage(streams, page["next"], page["complete"])
+
+
+def _time_of(raw: Mapping[str, Any]) -> datetime | None:
+    return datetime.fromisoformat(raw["time"]) if "time" in raw else None

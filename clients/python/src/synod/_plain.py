@@ -11,7 +11,7 @@ from ._cluster import ClosedError
 from ._codec import JSON, Codec
 from ._consume import Consuming
 from ._follow import Following
-from ._history import Entry, History
+from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
 from ._position import Position
 from ._reader import Start
@@ -90,6 +90,13 @@ class Log(Generic[T]):
     def stream(self, *names: str) -> "Stream[T]":
         """Selects up to 16 streams. A name that ends in `*` is a prefix. No name at all selects the whole log."""
         return Stream(self._session, selection(names))
+
+    def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
+        """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
+
+        `after` is the `next` of the page before. The page covers every append that had its outcome before the call.
+        """
+        return finish(self._session.list_streams(prefix, after, limit))
 
     def consumer(self, name: str, streams: Names = ()) -> "Consumer[T]":
         """Returns a reader of the given streams, or of the whole log, whose position the log stores under `name`."""

@@ -5,7 +5,7 @@ from typing import Any, Literal, TypeAlias
 
 from ._cluster import HEDGE_SECONDS, Cluster
 from ._errors import HostError, InvalidRequestError
-from ._history import Page
+from ._history import Page, StreamPage, decode_streams
 from ._position import Position, instance_of, place_of, position_at
 
 Start: TypeAlias = Position | Literal["earliest", "latest"] | None
@@ -47,6 +47,19 @@ class Reader:
             answer = await self._cluster.get(host, "/api/consumers")
             places = (one["position"] for one in answer["consumers"] if one["name"] == name)
             return next((position_at(answer["logId"], place) for place in places), None)
+
+        return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
+
+    async def list_streams(self, prefix: str, after: str, limit: int) -> StreamPage:
+        """Returns a page of streams that covers all that was written before the call."""
+
+        async def attempt(host: str) -> StreamPage:
+            end = await self._end_at(host)
+            page = await self._cluster.get(host, "/api/streams", {"prefix": prefix, "after": after, "limit": limit})
+            # The host may have restarted between the requests, or a proxy may have passed them to different learners.
+            if page["logId"] != end.log or page["lastInstance"] + 1 < instance_of(end):
+                raise HostError("it is behind")
+            return decode_streams(page)
 
         return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
 

@@ -17,7 +17,7 @@ from ._append import Append, Encoded, Value, check_name, check_whole_streams, co
 from ._cluster import Cluster
 from ._codec import Codec
 from ._errors import ConflictError, InvalidRequestError, OtherLogError
-from ._history import History, Page, decode
+from ._history import History, Page, StreamPage, decode
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._writer import Writer
@@ -72,6 +72,11 @@ class Session(Generic[T]):
 
     async def read(self, streams: tuple[str, ...], start: Start) -> History[T]:
         return self._history(streams, await self._pages(streams, start))
+
+    async def list_streams(self, prefix: str, after: str | None, limit: int) -> StreamPage:
+        for name in filter(None, (prefix, after)):
+            check_name("stream", name)
+        return await self.bridge.run(Reader(self.cluster, ()).list_streams(prefix, after or "", limit))
 
     async def _pages(self, streams: tuple[str, ...], start: Start) -> list[Page]:
         check_start(start)

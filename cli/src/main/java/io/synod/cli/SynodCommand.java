@@ -18,6 +18,7 @@ import io.synod.cli.local.UpCommand;
 import io.synod.cli.log.ConsumersCommand;
 import io.synod.cli.log.ObjectsCommand;
 import io.synod.cli.log.RejoinCommand;
+import io.synod.cli.log.StreamsCommand;
 import io.synod.cli.log.SubmitCommand;
 import io.synod.cli.log.TailCommand;
 import io.synod.cli.log.TrimCommand;
@@ -70,8 +71,8 @@ public final class SynodCommand implements Runnable {
     private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, InitCommand.class,
             StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
-            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, ConsumersCommand.class,
-            ObjectsCommand.class,
+            LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, StreamsCommand.class,
+            ConsumersCommand.class, ObjectsCommand.class,
             RejoinCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class,

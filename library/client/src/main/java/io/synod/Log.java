@@ -5,6 +5,7 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.ReadPointQuestions;
+import io.synod.internal.read.StreamLists;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
@@ -14,12 +15,15 @@ import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.AppendOutcome;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -241,6 +245,40 @@ public final class Log<T> {
      */
     public LogStream<T> stream(String... names) {
         return new LogStream<>(this, checkedNames(names), learners, codec);
+    }
+
+    /** Returns the first page of up to 100 streams, as {@link #listStreams(String, String, int)} does. */
+    public StreamPage listStreams(String prefix) {
+        return listStreams(prefix, null, StreamLimits.LISTED_DEFAULT);
+    }
+
+    /**
+     * Returns a page of the streams that have a retained value. The page takes into account every value that any
+     * process appended before this call.
+     *
+     * @param prefix only streams whose names begin so are listed; empty for all. One asterisk at the end is ignored
+     * @param after the {@link StreamPage#next} of the page before, or any other name; null for the first page
+     * @param limit how many streams the page has at most, from 1 to 1,000
+     * @throws IllegalArgumentException if an argument exceeds a limit, which the message names
+     * @throws SynodException if no learner answers, if every learner still builds its index of streams after 10
+     *     seconds, or if the thread is interrupted
+     */
+    public StreamPage listStreams(String prefix, @Nullable String after, int limit) {
+        Map<String, String> query = StreamLists.query(prefix, after, limit);
+        appender.submitAll();
+        try {
+            StreamListing page = StreamLists.page(learners, query);
+            return new StreamPage(page.streams().stream()
+                    .map(one -> new StreamSummary(one.name(),
+                            new Position(nameOf(page.log()), one.last().instance(), one.last().index()),
+                            Instant.ofEpochMilli(one.millis())))
+                    .toList(), page.next(), page.isComplete());
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SynodException("interrupted while listing streams", e);
+        }
     }
 
     static List<String> checkedNames(String... names) {

@@ -36,8 +36,7 @@ public record StreamFilter(List<StreamFilter.Pattern> patterns) {
 
     private static Pattern pattern(String text) {
         return !text.endsWith("*") ? new Pattern(StreamLimits.stream(text), false)
-                : new Pattern(text.length() == 1 ? Bytes.EMPTY
-                        : StreamLimits.name("stream", text.substring(0, text.length() - 1)), true);
+                : new Pattern(StreamLimits.prefix(text), true);
     }
 
     /**

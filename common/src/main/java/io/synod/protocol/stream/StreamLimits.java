@@ -20,6 +20,10 @@ public final class StreamLimits {
     public static final int CONDITIONS_MAX = 100;
     public static final int MOVES_MAX = 16;
 
+    /** How many streams one page of a list has at most, and how many it has unless the caller says otherwise. */
+    public static final int LISTED_MAX = 1_000;
+    public static final int LISTED_DEFAULT = 100;
+
     /** How many consumers a log may have (rule T8). */
     public static final int CONSUMERS_MAX = 4_096;
 
@@ -43,6 +47,12 @@ public final class StreamLimits {
                     "the stream " + shown(name) + " ends in *, which stands for a prefix; a name must not");
         }
         return name("stream", name);
+    }
+
+    /** Returns the bytes of a prefix of streams, which may be empty. One asterisk at its end is not part of it. */
+    public static Bytes prefix(String text) {
+        String prefix = text.endsWith("*") ? text.substring(0, text.length() - 1) : text;
+        return prefix.isEmpty() ? Bytes.EMPTY : name("stream", prefix);
     }
 
     /**

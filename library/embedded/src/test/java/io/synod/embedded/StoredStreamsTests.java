@@ -12,6 +12,8 @@ import io.synod.LogGoneException;
 import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
+import io.synod.StreamPage;
+import io.synod.StreamSummary;
 import io.synod.Synod;
 import io.synod.learner.index.StreamIndex;
 import java.io.IOException;
@@ -74,6 +76,27 @@ class StoredStreamsTests {
     }
 
     @Test
+    void aListHasTheCallersOwnWritesInPages() throws Exception {
+        try (Members members = new Members(directory, 1)) {
+            members.startAll(node -> node);
+            Log<String> log = members.synod(0).log(Codec.TEXT);
+            assertThat(log.listStreams("")).isEqualTo(new StreamPage(List.of(), null, true));
+            log.append(Append.of("1").to("a-2", "b").and("2").to("a-1").and("3").to("a-2")).join();
+
+            StreamPage first = log.listStreams("a-*", null, 1);
+            StreamPage second = log.listStreams("a-", first.next(), 1);
+            List<StreamEntry<String>> entries = log.stream("a-*").read().entries();
+            assertThat(first.streams())
+                    .containsExactly(new StreamSummary("a-1", entries.get(1).position(), entries.get(1).time()));
+            assertThat(second.streams())
+                    .containsExactly(new StreamSummary("a-2", entries.get(2).position(), entries.get(2).time()));
+            assertThat(second.next()).isNull();
+            assertThatThrownBy(() -> log.listStreams("", null, 1_001)).isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("between 1 and 1000");
+        }
+    }
+
+    @Test
     void aMemberThatCatchesUpFromASnapshotJudgesAsTheOthersAndReadersAreToldWhatIsGone() throws Exception {
         UnaryOperator<EmbeddedSynod.Builder> settings = node -> node.property("paxos.learner.retention.bytes", "40MB")
                 .property("paxos.learner.retention.age", "unlimited")
@@ -104,7 +127,9 @@ class StoredStreamsTests {
             assertThatThrownBy(() -> log.consumer("billing").forEach(_ -> {})).isInstanceOf(LogGoneException.class);
             assertThatThrownBy(late.append(Append.of("again").to("seat").ifUnchanged(empty))::join)
                     .hasCauseInstanceOf(LogGoneException.class);
-            late.append(Append.of("freed").to("seat").ifUnchanged(rest)).join();
+            assertThat(log.listStreams("")).isEqualTo(new StreamPage(List.of(), null, false));
+            Position freed = late.append(Append.of("freed").to("seat").ifUnchanged(rest)).join();
+            assertThat(late.listStreams("s").streams()).extracting(StreamSummary::position).containsExactly(freed);
             assertThat(late.stream("seat").read(rest.next()).values()).containsExactly("freed");
             assertThat(members.call(0, "/api/consumers", null).body()).contains("\"retained\":false");
             try (LogReader<String> all = log.stream("seat").followAll();

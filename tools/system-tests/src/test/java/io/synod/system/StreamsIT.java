@@ -37,6 +37,7 @@ class StreamsIT {
         Path backup = directory.resolve("backup");
         String beforeCancelling;
         String consumers;
+        String streams;
         try (ProcessCluster cluster =
                 ProcessCluster.up(Files.createDirectory(directory.resolve("old")), "--acceptors", "1")) {
             beforeCancelling = aConditionHoldsOnce(cluster);
@@ -47,6 +48,7 @@ class StreamsIT {
                     .requireStatus(201);
             theCommandsWriteAndRead(cluster.synod(), beforeCancelling);
             aConsumerGoesOnAndIsShown(cluster);
+            streams = theStreamsAreListed(cluster);
             consumers = cluster.get(LEARNER, "/api/consumers").json().at("/consumers/0/position").asString();
             cluster.synod().run("backup", backup.toString()).requireOk();
             assertThat(cluster.exceptionsLogged()).isEmpty();
@@ -57,6 +59,7 @@ class StreamsIT {
             assertThat(valuesOf(cluster, "stream=booking-17")).containsExactly("booked", "cancelled");
             assertThat(cluster.get(LEARNER, "/api/consumers").json().at("/consumers/0/position").asString())
                     .isEqualTo(consumers);
+            assertThat(cluster.synod().run("streams").requireOk().out()).isEqualTo(streams);
             cluster.synod().run("consumers", "delete", "billing").requireOk();
             assertThat(cluster.synod().run("consumers").requireOk().out()).contains("no consumer");
         }
@@ -165,6 +168,19 @@ class StreamsIT {
                 .requireOk();
         assertThat(synod.run("tail", "-s", "booking-*", "--reverse", "-n", "1", "--format", "long").requireOk().out())
                 .matches("\\d+:0\\t20\\S+Z\\tbooking-18\\t\\{\"note\":\"a\\\\u001[bB]\\[2Jb\"}\\tnew\\n");
+    }
+
+    /** Returns the whole list as text. */
+    private static String theStreamsAreListed(ProcessCluster cluster) {
+        Synod synod = cluster.synod();
+        String all = synod.run("streams").requireOk().out();
+        assertThat(all.lines()).allMatch(line -> line.matches("\\S+\\t\\d+:\\d+\\t20\\S+Z"))
+                .map(line -> line.substring(0, line.indexOf('\t')))
+                .containsExactly("booking-17", "booking-18", "first", "show-3", "socket");
+        JsonNode page = cluster.get(LEARNER, "/api/streams?prefix=show").requireStatus(200).json();
+        assertThat(synod.run("streams", "s", "--after", "first", "-n", "1", "--format", "json").requireOk().out())
+                .isEqualTo(page.at("/streams/0").toString().replace("}", ",\"logId\":" + page.path("logId") + "}\n"));
+        return all;
     }
 
     private static void aConsumerGoesOnAndIsShown(ProcessCluster cluster) {

@@ -5,6 +5,7 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.learner.ObjectHistory;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import io.synod.udp.PeerAddress;
 import java.io.IOException;
@@ -57,7 +58,20 @@ public final class HttpLearner implements LearnerCalls {
 
     @Override
     public byte[] page(Map<String, String> query) throws IOException {
-        ServiceCalls.Answer answer = calls.call(address, "/peer/values?" + encode(query), null, ANSWER_MAX);
+        return get("/peer/values", query);
+    }
+
+    @Override
+    public StreamListing listStreams(Map<String, String> query) throws IOException {
+        StreamListing listing = StreamListing.read(get(StreamListing.PATH, query));
+        if (listing == null) {
+            throw new IOException("its answer is cut short");
+        }
+        return listing;
+    }
+
+    private byte[] get(String path, Map<String, String> query) throws IOException {
+        ServiceCalls.Answer answer = calls.call(address, path + "?" + encode(query), null, ANSWER_MAX);
         if (answer.status() != HttpURLConnection.HTTP_OK) {
             throw new NotOpenedException(new Disconnection(answer.status(),
                     address + ": " + HttpStreamCalls.refusal(answer.status(), answer.body())));

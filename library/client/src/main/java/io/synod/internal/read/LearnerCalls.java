@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,6 +69,13 @@ public interface LearnerCalls extends SnapshotCalls {
      * @throws NotOpenedException if the learner refuses, with the status of HTTP
      */
     byte[] page(Map<String, String> query) throws IOException, InterruptedException;
+
+    /**
+     * Returns a page of the list of streams.
+     *
+     * @throws NotOpenedException if the learner refuses, with the status of HTTP
+     */
+    StreamListing listStreams(Map<String, String> query) throws IOException, InterruptedException;
 
     /** Returns where the learner's own log ends. The learner asks nobody for that. */
     LogEnd end() throws IOException;

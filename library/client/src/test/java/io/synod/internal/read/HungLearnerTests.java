@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.internal.replicate.SnapshotStore;
 import io.synod.internal.state.Spool;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.StreamListing;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -70,6 +71,7 @@ class HungLearnerTests {
                         case "end" -> new LogEnd(LOG, last);
                         case "page" -> ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
                                 .putLong(LOG.value()).array();
+                        case "listStreams" -> new StreamListing(LOG, List.of(), "s-" + last, true);
                         case "newestSnapshot" -> new SnapshotCalls.Newest.None();
                         case "firstInstance" -> 1L;
                         case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
@@ -107,6 +109,11 @@ class HungLearnerTests {
     @Test
     void aPageComesFromAnotherLearner() throws InterruptedException {
         assertThat(new LogPages(firstHangs(), List.of()).read(LOG, "1", consumer).next().instance()).isEqualTo(10);
+    }
+
+    @Test
+    void aListOfStreamsComesFromAnotherLearner() throws InterruptedException {
+        assertThat(StreamLists.page(firstHangs(), StreamLists.query("", null, 1)).next()).isEqualTo("s-9");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.synod.internal.state.Spool;
 import io.synod.learner.ObjectHistory;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
 import java.io.IOException;
@@ -104,6 +105,11 @@ class CopyRunnerTests {
 
         @Override
         public byte[] state() throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public StreamListing listStreams(Map<String, String> query) throws IOException {
             throw notServed();
         }
 

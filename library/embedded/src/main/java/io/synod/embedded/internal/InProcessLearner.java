@@ -11,7 +11,10 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
+import io.synod.node.reading.StreamPages;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.StreamListing;
+import io.synod.submission.HedgedCalls;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -64,13 +67,22 @@ final class InProcessLearner implements LearnerCalls {
 
     @Override
     public byte[] page(Map<String, String> query) throws IOException, InterruptedException {
+        return read(learner -> new BinaryPages(learner.log(), new StreamChecks(learner)).page(parametersOf(query)));
+    }
+
+    @Override
+    public StreamListing listStreams(Map<String, String> query) throws IOException, InterruptedException {
+        return read(learner -> StreamPages.listing(learner, parametersOf(query)));
+    }
+
+    private <R> R read(HedgedCalls.Call<LearnerPart, R> page) throws IOException, InterruptedException {
         LearnerPart learner = learner();
         try {
-            return new BinaryPages(learner.log(), new StreamChecks(learner)).page(parametersOf(query));
+            return page.at(learner);
         } catch (ProblemException e) {
             if (!learner.equals(learner())) {
                 // The member of a test has gone away while the page waited, and another member stands in for it.
-                return page(query);
+                return read(page);
             }
             throw new NotOpenedException(new Disconnection(e.status(), name + " refuses: " + e.getMessage()));
         }

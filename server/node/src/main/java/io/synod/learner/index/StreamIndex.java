@@ -245,7 +245,7 @@ public final class StreamIndex implements AutoCloseable {
     /**
      * Lists the streams that have a retained value. The list covers all that the log had at the time of the call.
      *
-     * @param limit how many streams are listed at most, from 1 to {@link StreamList#LIMIT_MAX}
+     * @param limit how many streams are listed at most, from 1 to 1,000
      * @param patience for how long the call waits for an index that does not cover the log yet
      * @return null if the index did not cover the log in time
      * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamList(List<StreamEnd> streams, @Nullable Bytes next, long lastInstance) {
 
-    /** The most streams that one list may be asked for. */
-    public static final int LIMIT_MAX = 1_000;
-
     /** @param found the streams of the list, and one more if the list continues */
     static StreamList of(List<StreamEnd> found, int limit, long lastInstance) {
         return found.size() <= limit ? new StreamList(found, null, lastInstance)

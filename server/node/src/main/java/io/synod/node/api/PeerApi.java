@@ -17,6 +17,8 @@ import io.synod.node.http.Parameter;
 import io.synod.node.http.Served;
 import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
+import io.synod.node.reading.StreamPages;
+import io.synod.protocol.stream.StreamListing;
 import java.util.List;
 import java.util.Objects;
 
@@ -60,6 +62,12 @@ final class PeerApi {
                     .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG)
                     .handledBy(served -> request -> request
                             .bytes(new BinaryPages(served.learner().log(), checks(served)).page(request.query()))),
+            call("GET", StreamListing.PATH, "readBinaryStreams", "A page of the list of streams")
+                    .parameter(text(QUERY, "prefix", "Only the streams whose names begin so"))
+                    .parameter(text(QUERY, "after", "Only the streams after this name"))
+                    .parameter(integer(QUERY, "limit", "How many streams at most"))
+                    .handledBy(served -> request -> request
+                            .bytes(StreamPages.listing(served.learner(), request.query()).toBytes())),
             call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
                     .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),
             call("POST", HttpStreamCalls.PATH, "checkAppend", "Hold the conditions of an append against the log")

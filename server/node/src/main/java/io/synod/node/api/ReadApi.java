@@ -19,7 +19,6 @@ import static io.synod.node.problem.ProblemType.STOPPED;
 import static io.synod.node.problem.ProblemType.UNAVAILABLE;
 import static io.synod.protocol.RoleType.LEARNER;
 
-import io.synod.learner.index.StreamList;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
@@ -28,6 +27,7 @@ import io.synod.node.reading.PageRooms;
 import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
+import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
 
 /** The calls that read the delivered log. */
@@ -182,8 +182,8 @@ public final class ReadApi {
             .parameter(text(QUERY, "after", "Only the streams after this name: the next of the page before.")
                     .example("booking-16"))
             .parameter(integer(QUERY, "limit", "How many streams at most.")
-                    .with("minimum", 1).with("maximum", StreamList.LIMIT_MAX)
-                    .with("default", StreamPages.LIMIT_DEFAULT))
+                    .with("minimum", 1).with("maximum", StreamLimits.LISTED_MAX)
+                    .with("default", StreamLimits.LISTED_DEFAULT))
             .answer(200, "A page of streams",
                     json(StreamPages.Page.class,
                             "{'streams':[{'name':'booking-17','position':'42:7','time':'2026-01-02T03:04:05.678Z'}],"

@@ -9,25 +9,29 @@ import io.synod.learner.index.StreamList;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.node.schema.JsonDoc;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.protocol.stream.StreamListing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The list of streams, page by page. Thread-safe. */
 public final class StreamPages {
 
-    public static final int LIMIT_DEFAULT = 100;
-
     /** For so long a request waits for an index that lags behind the log. */
     private static final Duration INDEX_WAIT = Duration.ofSeconds(2);
+
+    /** The library asks other learners while it waits, and asks no learner twice. */
+    private static final Duration INDEX_WAIT_OF_LIBRARY = Duration.ofSeconds(10);
 
     /** One stream of a page. */
     @JsonDoc(name = "StreamSummary")
@@ -70,30 +74,58 @@ public final class StreamPages {
      * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
      */
     public Page page(Map<String, String[]> query) throws InterruptedException {
+        StreamList list = list(query, INDEX_WAIT);
+        return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list),
+                log.logId().toString(), list.lastInstance(), log.first() <= 1, log.stopped(), log.paused());
+    }
+
+    /**
+     * Returns a page for the library. It covers all that was delivered anywhere before the call.
+     *
+     * @throws ProblemException if the query is wrong, or this learner cannot give the page
+     */
+    public static StreamListing listing(LearnerPart learner, Map<String, String[]> query) throws InterruptedException {
+        new StreamChecks(learner).awaitPresent();
+        DeliveredLog log = learner.log();
+        try {
+            StreamList list = new StreamPages(log, learner.index()).list(query, INDEX_WAIT_OF_LIBRARY);
+            return new StreamListing(log.logId(), list.streams().stream().map(StreamPages::item).toList(),
+                    nextOf(list), log.first() <= 1);
+        } catch (RecordDamagedException e) {
+            throw ReadProblems.damaged(e);
+        }
+    }
+
+    private StreamList list(Map<String, String[]> query, Duration patience) throws InterruptedException {
         ReadParameters given = new ReadParameters(query, "prefix", "after", "limit");
-        String prefix = Objects.requireNonNullElse(given.text("prefix"), "");
-        // Readers write a prefix with an asterisk, so it means the same here.
-        NameRange range = new NameRange(
-                bytesOf("prefix", prefix.endsWith("*") ? prefix.substring(0, prefix.length() - 1) : prefix),
-                bytesOf("after", Objects.requireNonNullElse(given.text("after"), "")));
-        int limit = (int) given.number("limit", LIMIT_DEFAULT, 1, StreamList.LIMIT_MAX);
-        StreamList list = index.list(range, limit, INDEX_WAIT);
+        NameRange range = new NameRange(bytesOf(given, "prefix", StreamLimits::prefix),
+                bytesOf(given, "after", name -> StreamLimits.name("stream", name)));
+        int limit = (int) given.number("limit", StreamLimits.LISTED_DEFAULT, 1, StreamLimits.LISTED_MAX);
+        StreamList list = index.list(range, limit, patience);
         if (list == null) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "the index of streams is being built at this learner, and has reached instance "
                             + index.lastIndexed() + " of " + log.last() + "; ask again, or ask another learner");
         }
-        Bytes next = list.next();
-        return new Page(list.streams().stream().map(StreamPages::summary).toList(), next == null ? null : next.utf8(),
-                log.logId().toString(), list.lastInstance(), log.first() <= 1, log.stopped(), log.paused());
+        return list;
     }
 
-    private static Bytes bytesOf(String parameter, String text) {
+    private static Bytes bytesOf(ReadParameters given, String parameter, Function<String, Bytes> check) {
+        String text = given.text(parameter);
         try {
-            return text.isEmpty() ? Bytes.EMPTY : StreamLimits.name("stream", text);
+            return text == null || text.isEmpty() ? Bytes.EMPTY : check.apply(text);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(parameter + " is wrong: " + e.getMessage());
         }
+    }
+
+    private static @Nullable String nextOf(StreamList list) {
+        Bytes next = list.next();
+        return next == null ? null : next.utf8();
+    }
+
+    private static StreamListing.Item item(StreamEnd end) {
+        return new StreamListing.Item(end.name().utf8(), new Place(end.instance(), end.index()), end.millis());
     }
 
     private static Summary summary(StreamEnd end) {
