@@ -35,7 +35,7 @@ class RemoteApplicationTests {
             List<Outcome> outcomes = application.append(List.of(bid("a", start), bid("b", start)), start.log());
             assertThat(outcomes).extracting(Outcome::kind).containsExactly(Outcome.Kind.ACKNOWLEDGED,
                     Outcome.Kind.CONFLICT);
-            assertThat(application.read(Selection.of("seat"), start).items()).extracting(Application.Item::id)
+            assertThat(application.read(Selection.of("seat"), start).items()).extracting(LogCalls.Item::id)
                     .containsExactly("a");
             assertThat(application.update("u").count()).isOne();
             application.closeRegister();
