@@ -206,7 +206,7 @@ class KubernetesIT {
 
             cluster.run("kubectl apply -k " + directory);
 
-            cluster.run("kubectl rollout status statefulset,deployment");
+            cluster.await("kubectl get pods | grep -c ' 1/1 ' | grep -x 9");
             cluster.run("kubectl exec deployment/client -- synod submit hello");
             assertThat(cluster.run("kubectl exec acceptor-1 -- synod tail")).contains("\thello\n");
             cluster.await("kubectl exec learner-0 -- synod status | grep Healthy");
