@@ -1,7 +1,6 @@
 package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.synod.Codec;
 import io.synod.LogReader;
@@ -59,7 +58,7 @@ class CutOffIT {
             assertThat(cluster.submit("replica-0", "before", "before").status()).isEqualTo(201);
             assertThat(next(reader)).isEqualTo("before");
             Synod.Running tail = cluster.synod().startWithPipe("tail", "--follow", "-n", "2", "--format", "raw");
-            await().atMost(SOON).until(() -> tail.out().equals("before\n"));
+            Await.until("tail prints the value", SOON, () -> tail.out().equals("before\n"), tail::out);
             CompletableFuture<String> cutOff = subscribe(http, cluster.httpPort("replica-0"));
             CompletableFuture<String> inTouch = subscribe(http, cluster.httpPort("replica-1"));
 
@@ -73,8 +72,10 @@ class CutOffIT {
                 assertThat(inTouch).isNotDone();
             }
 
-            await().atMost(SOON).untilAsserted(() -> assertThat(cluster.get("replica-0", "/api/values").text())
-                    .contains("\"after\"").doesNotContain("\"paused\""));
+            Await.until("the replica serves the present log again", SOON, () -> {
+                String page = cluster.get("replica-0", "/api/values").text();
+                return page.contains("\"after\"") && !page.contains("\"paused\"");
+            });
         } finally {
             http.shutdownNow();
         }
