@@ -1,11 +1,11 @@
 package io.synod;
 
+import io.synod.cluster.TimeGate;
 import io.synod.internal.read.LogFeed;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
-import io.synod.protocol.stream.TimeGate;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;

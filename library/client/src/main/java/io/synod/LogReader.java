@@ -1,9 +1,9 @@
 package io.synod;
 
+import io.synod.cluster.TimeGate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.protocol.stream.Place;
-import io.synod.protocol.stream.TimeGate;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;

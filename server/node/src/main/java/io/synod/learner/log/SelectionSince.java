@@ -1,7 +1,7 @@
 package io.synod.learner.log;
 
+import io.synod.cluster.TimeGate;
 import io.synod.protocol.stream.LabeledValue;
-import io.synod.protocol.stream.TimeGate;
 import org.jspecify.annotations.Nullable;
 
 /** Narrows a selection to the values from a time on, which the log has not reached yet. One thread uses it. */

@@ -1,5 +1,6 @@
 package io.synod.node.reading;
 
+import io.synod.cluster.TimeGate;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.LogPosition;
 import io.synod.learner.log.LogTimes;
@@ -9,7 +10,6 @@ import io.synod.learner.log.SelectionSince;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.StreamFilter;
-import io.synod.protocol.stream.TimeGate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

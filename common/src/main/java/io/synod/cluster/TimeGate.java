@@ -1,4 +1,4 @@
-package io.synod.protocol.stream;
+package io.synod.cluster;
 
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
