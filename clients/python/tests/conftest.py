@@ -1,3 +1,5 @@
+import gc
+import socket
 from collections.abc import Iterator
 from typing import Any
 
@@ -5,6 +7,28 @@ import pytest
 from hosts import MockHost, MockLog
 
 import synod
+
+
+@pytest.fixture(autouse=True)
+def sockets(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[socket.socket]]:
+    """The sockets that the client has connected. A test fails if it leaves one of them open."""
+    connected: list[socket.socket] = []
+    connect = socket.socket.connect
+
+    def record(own: socket.socket, address: Any) -> None:
+        connected.append(own)
+        connect(own, address)
+
+    monkeypatch.setattr(socket.socket, "connect", record)
+    # The collector passes over frozen objects, so the collection below takes only as long as this test's garbage needs.
+    gc.freeze()
+    yield connected
+    left_open = [repr(own) for own in connected if own.fileno() != -1]
+    connected.clear()
+    # Whatever else was leaked warns now, and not in a later test.
+    gc.collect()
+    gc.unfreeze()
+    assert left_open == []
 
 
 @pytest.fixture

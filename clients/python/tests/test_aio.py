@@ -1,5 +1,6 @@
 import asyncio
-from collections.abc import Awaitable, Callable
+import socket
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any
 
 import pytest
@@ -62,6 +63,30 @@ def test_a_cancelled_owner_does_not_wait_for_outcomes(url: str, hosts: list[Mock
     for host in hosts:
         host.hang()
     asyncio.run(main())
+
+
+@pytest.mark.parametrize("scheme", ["synod", "synods"])
+@pytest.mark.parametrize("call", [lambda log: log.stream().read(), lambda log: log.append(1)], ids=["http", "ws"])
+def test_a_call_that_is_cancelled_at_any_step_of_connecting_leaves_no_socket(
+    scheme: str, call: Callable[[Log], Coroutine[Any, Any, object]], sockets: list[socket.socket]
+) -> None:
+    async def use(url: str) -> None:
+        async with synod.aio.connect(url) as log:
+            await call(log)
+
+    async def cancel_after(steps: int, url: str) -> None:
+        task = asyncio.create_task(use(url))
+        for _ in range(steps):
+            await asyncio.sleep(0)
+        task.cancel()
+        await asyncio.wait([task])
+
+    # The kernel completes each connection at once, and nobody answers, so the steps are the same in every run.
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        for steps in range(25):
+            asyncio.run(cancel_after(steps, f"{scheme}://127.0.0.1:{silent.getsockname()[1]}"))
+            assert [own for own in sockets if own.fileno() != -1] == [], f"after {steps} steps"
+    assert len(sockets) > 15
 
 
 def test_concurrent_updates_each_see_all_earlier_ones(url: str, stored: MockLog) -> None:

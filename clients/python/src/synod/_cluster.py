@@ -15,6 +15,7 @@ from websockets.exceptions import InvalidStatus, WebSocketException
 
 from ._address import Address
 from ._errors import AuthError, HostError, LogGoneError, OtherLogError, SynodError, UnavailableError, error_of
+from ._transport import Transport
 
 R = TypeVar("R")
 Role = Literal["reads", "appends"]
@@ -48,8 +49,6 @@ class Cluster:
         self._tls = address.tls
         self._headers = {"Authorization": f"Bearer {address.token}"} if address.token else {}
         self._order: dict[Role, list[str]] = {"reads": list(address.hosts), "appends": list(address.hosts)}
-        # A context that trusts nobody saves loading the system's authorities where there is no TLS.
-        self._verify = address.tls or ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         # Each request under way has a client of its own. Each follower keeps a request open, and the pool of one shared
         # client would search all its connections several times for each request.
         self._idle: dict[str, list[httpx.AsyncClient]] = {host: [] for host in address.hosts}
@@ -64,7 +63,7 @@ class Cluster:
     def _take_client(self, host: str) -> httpx.AsyncClient:
         if self._idle[host]:
             return self._idle[host].pop()
-        return httpx.AsyncClient(headers=self._headers, verify=self._verify, timeout=None, trust_env=False)
+        return httpx.AsyncClient(headers=self._headers, transport=Transport(self._tls), timeout=None, trust_env=False)
 
     async def get(self, host: str, path: str, query: Mapping[str, Any] | None = None) -> Any:
         return await self._call("GET", host, path, params=query)
