@@ -27,11 +27,13 @@ def test_a_run_continues_after_the_last_handled_value(log: synod.Log[int]) -> No
     assert log.stream("in").read(consumer.position()).values == []
 
 
-def test_a_run_that_begins_in_an_outage_outlasts_it(hosts: list[MockHost], caplog: pytest.LogCaptureFixture) -> None:
-    with ThreadPoolExecutor() as pool, synod.connect(f"synod://{hosts[0].name}", timeout=0.5) as log:
-        position = log.append(1)
+def test_a_run_that_begins_in_an_outage_outlasts_it(
+    hosts: list[MockHost], log: synod.Log[int], caplog: pytest.LogCaptureFixture
+) -> None:
+    position = log.append(1)
+    with ThreadPoolExecutor() as pool, synod.connect(f"synod://{hosts[0].name}", timeout=0.5) as hasty:
         hosts[0].hang()
-        consumer, closed = log.consumer("c"), log.consumer("closed")
+        consumer, closed = hasty.consumer("c"), hasty.consumer("closed")
         run = pool.submit(consumer.for_each, lambda _: consumer.close())
         closed_run = pool.submit(closed.for_each, print)
         eventually(lambda: "'c' cannot read" in caplog.text or run.done())
@@ -39,7 +41,7 @@ def test_a_run_that_begins_in_an_outage_outlasts_it(hosts: list[MockHost], caplo
         closed_run.result(5)
         hosts[0].heal()
         run.result(5)
-        assert consumer.position() == position.next
+    assert log.consumer("c").position() == position.next
 
 
 def test_moves_do_not_feed_themselves(log: synod.Log[int], stored: MockLog) -> None:
@@ -67,8 +69,8 @@ def test_an_idle_consumer_moves_sooner_the_more_it_lags() -> None:
 
 
 def test_process_writes_each_result_once_although_a_move_timed_out(hosts: list[MockHost], stored: MockLog) -> None:
+    stored.write({"values": [{"value": value, "streams": ["in"]} for value in "12"]}, "k")
     with synod.connect(f"synod://{hosts[0].name}", timeout=0.5) as log:
-        log.append(1, 2, streams="in")
         consumer = log.consumer("c", "in")
         hosts[0].faults.extend("unknown" for _ in range(7))
 

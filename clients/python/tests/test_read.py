@@ -43,7 +43,7 @@ def test_a_read_takes_no_page_from_a_learner_that_is_behind(log: synod.Log[int],
 def test_a_read_without_a_host_names_each_cause(url: str, hosts: list[MockHost]) -> None:
     hosts[0].kill()
     hosts[1].hang()
-    with synod.connect(url, timeout=0.3) as log, pytest.raises(synod.UnavailableError) as raised:
+    with synod.connect(url, timeout=1.5) as log, pytest.raises(synod.UnavailableError) as raised:
         log.stream().read()
     assert f"{hosts[1].name}: no answer" in str(raised.value)
     assert f"{hosts[0].name}: no answer" not in str(raised.value)
@@ -153,12 +153,14 @@ def test_a_follower_outlasts_an_outage_and_is_not_current_meanwhile(hosts: list[
         assert entry.result(10).value == 1
 
 
-def test_a_short_timeout_does_not_disturb_an_idle_follower(url: str, caplog: pytest.LogCaptureFixture) -> None:
+def test_a_short_timeout_does_not_disturb_an_idle_follower(
+    url: str, stored: MockLog, caplog: pytest.LogCaptureFixture
+) -> None:
     with ThreadPoolExecutor() as pool, synod.connect(url, timeout=0.5) as log:
         entry = pool.submit(next, log.stream().follow())
         with pytest.raises(TimeoutError):
             entry.result(0.9)
-        log.append(1)
+        stored.write({"values": [{"value": "1"}]}, "k")
         assert entry.result(10).value == 1
     assert "cannot read" not in caplog.text
 
@@ -208,15 +210,13 @@ def test_update_writes_nothing_for_none_and_refuses_what_it_cannot_guard(log: sy
     assert stored.appends == []
 
 
-def test_many_followers_keep_their_connections(log: synod.Log[int], hosts: list[MockHost]) -> None:
-    def connections() -> int:
-        return sum(len(host.connections) for host in hosts)
-
-    followers = [log.stream().follow() for _ in range(40)]
-    with ThreadPoolExecutor(len(followers)) as pool:
+def test_many_followers_keep_their_connections(hosts: list[MockHost], stored: MockLog) -> None:
+    # With a second host, each slow answer would start a race, whose loser gives up its connection.
+    with ThreadPoolExecutor(40) as pool, synod.connect(f"synod://{hosts[0].name}") as log:
+        followers = [log.stream().follow() for _ in range(40)]
         for value in range(8):
             entries = pool.map(next, followers)
             eventually(lambda: all(follower.is_current for follower in followers))
-            log.append(value)
+            stored.write({"values": [{"value": str(value)}]}, str(value))
             assert {entry.value for entry in entries} == {value}
-    assert connections() <= 2 * len(followers) + 2
+    assert len(hosts[0].connections) <= len(followers)

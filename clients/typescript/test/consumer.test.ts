@@ -57,8 +57,12 @@ test('consumers on an idle log move once, and do not feed each other', async (t)
   const { mock, open } = await mockCluster(t);
   mock.add(0);
   const log = await open();
-  const signal = AbortSignal.timeout(3500);
-  await Promise.all(range(12).map((n) => log.consumer(`c${n}`).forEach(() => undefined, { signal })));
+  const abort = new AbortController();
+  const runs = range(12).map((n) => log.consumer(`c${n}`).forEach(() => undefined, { signal: abort.signal }));
+  await until(() => mock.moves >= 12);
+  // Moves that fed each other would follow within this time.
+  setTimeout(() => abort.abort(), 2500);
+  await Promise.all(runs);
   assert.equal(mock.moves, 12);
 });
 
