@@ -58,7 +58,8 @@ class BackupIT {
         }
         try (ProcessCluster cluster = ProcessCluster.restored(directory.resolve("new"), backup)) {
             assertThat(cluster.deliveredLog("learner-0")).isEqualTo(before);
-            assertThat(cluster.submit("client-0", "order-7", "paid").requireStatus(201).text()).isEqualTo(keyed);
+            assertThat(cluster.submit("client-0", "order-7", "paid").requireStatus(201).text())
+                    .isEqualTo(keyed.replace(log, cluster.role("learner-0", "learner").path("logId").asString()));
             assertThat(cluster.get("learner-0", "/api/checkpoints?name=books").text()).contains("\"bytes\"");
             cluster.synod().run("submit", "after").requireOk();
             requireContinued(cluster, before, log, last);
