@@ -46,9 +46,10 @@ class ProductionWiringTests {
      * All that may differ: the transport with its addresses, the places and reserves of the disks, and that a member
      * without sockets does not log routine changes.
      */
-    private static final Set<String> EXCHANGED = Set.of("HttpPort.listener", "PeerDirectory.resolver", "Placement.hasSockets",
-            "paxos.cluster.replicas", "paxos.acceptor.data-directory", "paxos.learner.data-directory",
-            "paxos.acceptor.free-bytes-min", "paxos.learner.free-bytes-min", "Logger.least");
+    private static final Set<String> EXCHANGED =
+            Set.of("HttpPort.listener", "PeerDirectory.resolver", "Placement.hasSockets",
+                    "paxos.cluster.replicas", "paxos.acceptor.data-directory", "paxos.learner.data-directory",
+                    "paxos.acceptor.free-bytes-min", "paxos.learner.free-bytes-min", "Logger.least");
 
     interface Price {
         @Command
