@@ -12,6 +12,7 @@ open module synod.common {
     exports io.synod.catchup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.client to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.cluster to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
+    exports io.synod.erasure to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.link to synod.client, synod.embedded, synod.node, synod.storage;

@@ -34,7 +34,7 @@ final class ClientSessions implements OpenSessions.Turns {
     private static final int OPENINGS_DIVISOR = 8;
 
     /** Marks a value as one with a key. The client has no use for the digest of the key. */
-    private static final Digest SOME_KEY = Digest.NONE;
+    private static final ValueKey SOME_KEY = new ValueKey(Digest.NONE, null);
 
     private final SessionLimits floor;
     private final LearnerRules rules;
@@ -132,6 +132,7 @@ final class ClientSessions implements OpenSessions.Turns {
                 case LogEntry.LevelMark unused -> {}
                 case LogEntry.Timestamp unused -> {}
                 case LogEntry.Members unused -> {}
+                case LogEntry.Erasure unused -> {}
                 case LogEntry.Genesis unused -> {}
                 case LogEntry.OpenSession open -> open(open, new SessionId(instance, reader.ordinal()));
                 case LogEntry.RenewSession renew -> use(renew.session());
@@ -199,7 +200,7 @@ final class ClientSessions implements OpenSessions.Turns {
      * @param leftOutBytes how many bytes of the block are missing because only its envelope was received; 0 for a whole
      *     block
      */
-    private void values(LogEntry.Values values, @Nullable Digest key, int leftOutBytes) {
+    private void values(LogEntry.Values values, @Nullable ValueKey key, int leftOutBytes) {
         sessionsCost += bufferedCostMax(1, values.body().length() + leftOutBytes);
         OwnSession session = use(values.session());
         if (session == null) {
@@ -236,7 +237,7 @@ final class ClientSessions implements OpenSessions.Turns {
     }
 
     @Override
-    public void deliver(LogEntry.Values values, @Nullable Digest key) {
+    public void deliver(LogEntry.Values values, @Nullable ValueKey key) {
         if (key != null) {
             // The value may be a duplicate, or an append of several values.
             index = Run.INDEX_UNKNOWN;

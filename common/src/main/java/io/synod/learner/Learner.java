@@ -3,6 +3,7 @@ package io.synod.learner;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
@@ -319,7 +320,7 @@ public final class Learner implements Role {
         for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {
             if (first + i == delivered() + 1) {
                 Bytes batch = batches.get(i);
-                long checksum = batch.checksum();
+                long checksum = RewrittenBatch.checksumOf(batch);
                 if (!decisions.window().passNext(checksum)) {
                     return false;
                 }

@@ -4,13 +4,15 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.message.PrefixHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state that results from the decided log up to a position: the session table, the idempotency keys, the last
- * position of each stream, the consumers, the last change of each replicated object, the protocol level and the rolling
+ * position of each stream, the consumers, the last change of each replicated object, the last erasure, the protocol level and the rolling
  * hash. The state depends only on the log. So it can be snapshotted, given to a peer, and rebuilt from a snapshot and
  * the log after it. Not thread-safe.
  */
@@ -22,6 +24,7 @@ public final class LogState {
     private LogLevel level = LogLevel.FIRST;
     /** Is null below protocol level 4. */
     private @Nullable ObjectTable objects;
+    private long lastErasure;
     private long position;
     private long values;
     private long applied;
@@ -62,6 +65,7 @@ public final class LogState {
                 content.values());
         state.level = content.level();
         state.objects = content.objects();
+        state.lastErasure = content.lastErasure();
         return state;
     }
 
@@ -70,7 +74,7 @@ public final class LogState {
         LearnerSnapshot snapshot = recovery.snapshot();
         LogState state = snapshot == null ? empty(rules) : of(snapshot, rules);
         for (Bytes batch : recovery.since()) {
-            state.apply(state.position + 1, batch.checksum(), batch);
+            state.apply(state.position + 1, batch);
         }
         return state;
     }
@@ -80,10 +84,29 @@ public final class LogState {
         return position;
     }
 
+    /** Returns the last instance that has an erasure; 0 if the log has none. */
+    public long lastErasure() {
+        return lastErasure;
+    }
+
+    /** Returns the values that are decided and wait for earlier values of their sessions. */
+    public List<LogEntry.Values> bufferedValues() {
+        return sessions.bufferedValues();
+    }
+
     /**
-     * Applies the decided batch of the next instance.
+     * Applies the batch of the next instance as a learner has stored it, so it may be rewritten.
      *
-     * @param checksum the batch's checksum ({@link Bytes#checksum})
+     * @return the values that are delivered at this instance
+     */
+    public List<Run> apply(long instance, Bytes batch) {
+        return apply(instance, RewrittenBatch.checksumOf(batch), batch);
+    }
+
+    /**
+     * Applies the batch of the next instance.
+     *
+     * @param checksum the checksum with which the batch was decided ({@link RewrittenBatch#checksumOf})
      * @return the values that are delivered at this instance
      */
     public List<Run> apply(long instance, long checksum, Bytes batch) {
@@ -94,7 +117,7 @@ public final class LogState {
         applied++;
         appliedBytes += batch.length();
         changes.delivered(instance, batch);
-        level = level.at(instance, batch);
+        level = level.at(instance, RewrittenBatch.entriesOf(batch));
         sessions.useLevel(level.present());
         List<Run> runs = sessions.apply(instance, batch);
         for (int i = 0; i < runs.size(); i++) {
@@ -105,6 +128,7 @@ public final class LogState {
         }
         if (objects != null) {
             objects.apply(instance, batch, runs);
+            lastErasure = LogEntry.Erasure.allIn(batch).isEmpty() ? lastErasure : instance;
         }
         StreamTable streams = sessions.streams();
         hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);
@@ -162,7 +186,7 @@ public final class LogState {
 
     /** Begins a snapshot of the current state. No batch may be applied until the snapshot is completely written. */
     SnapshotWriter beginSnapshot() {
-        return new SnapshotWriter(level, objects, values, hash, sessions);
+        return new SnapshotWriter(level, objects, lastErasure, values, hash, sessions);
     }
 
     /** An upper bound on the size of a snapshot, in bytes. */

@@ -21,6 +21,11 @@ public record Run(SessionId session, long firstNumber, int count, int firstIndex
     /** The {@link #firstIndex} of a run that comes after an unknown number of other clients' values. */
     public static final int INDEX_UNKNOWN = -1;
 
+    /** Returns this run with another body for the same number of values. */
+    public Run withBody(Bytes other) {
+        return new Run(session, firstNumber, count, firstIndex, other);
+    }
+
     /** Returns the values, one after the other. */
     public Iterable<Bytes> values() {
         return ValueBlocks.valuesIn(body);

@@ -1,12 +1,12 @@
 package io.synod.learner;
 
-import io.synod.protocol.Digest;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.LogEntry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +17,9 @@ sealed class Session permits OwnSession {
      * Values that were decided out of order. They are buffered until the values with lower numbers are decided too.
      *
      * @param values a part of a block, copied so that it does not keep the batch's whole array in memory
-     * @param key the digest of the idempotency key of a single value; null if there is no key
+     * @param key the idempotency key of a single value; null if there is no key
      */
-    record Buffered(LogEntry.Values values, @Nullable Digest key) {}
+    record Buffered(LogEntry.Values values, @Nullable ValueKey key) {}
 
     final SessionId id;
     final long nonceHigh;
@@ -89,6 +89,11 @@ sealed class Session permits OwnSession {
         }
         buffered.put(values.values().firstNumber(), values);
         bufferedBytes += values.values().body().length();
+    }
+
+    /** Replaces a buffered piece by a piece of the same numbers and length. */
+    void replace(Buffered piece) {
+        Objects.requireNonNull(buffered).replace(piece.values().firstNumber(), piece);
     }
 
     /**

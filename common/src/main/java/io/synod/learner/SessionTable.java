@@ -7,6 +7,7 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.entry.ValueBlocks;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Place;
@@ -14,6 +15,7 @@ import io.synod.protocol.stream.ValueDigests;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +103,12 @@ final class SessionTable implements OpenSessions.Turns {
         return sessions.all();
     }
 
+    /** Returns the values that wait for earlier values of their sessions. */
+    List<LogEntry.Values> bufferedValues() {
+        return sessions.waiting().stream().flatMap(session -> session.buffered().stream()).map(Session.Buffered::values)
+                .toList();
+    }
+
     /** Sets the protocol level at which the following instances are read. */
     void useLevel(int newLevel) {
         level = newLevel;
@@ -115,7 +123,7 @@ final class SessionTable implements OpenSessions.Turns {
     }
 
     /**
-     * Applies the batch of the next instance.
+     * Applies the batch of the next instance, which may be {@linkplain RewrittenBatch rewritten}.
      *
      * @return the values that are delivered at this instance; {@link #events} then says what happened to sessions
      */
@@ -126,12 +134,14 @@ final class SessionTable implements OpenSessions.Turns {
         runs = List.of();
         sessions.begin(instance, limits, true);
         keys.expire(instance, limits);
-        EntryReader reader = new EntryReader(batch, level);
+        Map<Integer, ValueDigests> originals = RewrittenBatch.digestsOf(batch);
+        EntryReader reader = new EntryReader(RewrittenBatch.entriesOf(batch), level);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             switch (entry) {
                 case LogEntry.LevelMark unused -> {}
                 case LogEntry.Timestamp unused -> {}
                 case LogEntry.Members unused -> {}
+                case LogEntry.Erasure unused -> {}
                 // Only envelopes have summaries, and only clients get envelopes.
                 case LogEntry.OtherSessions unused -> {}
                 case LogEntry.Genesis genesis -> {
@@ -148,7 +158,8 @@ final class SessionTable implements OpenSessions.Turns {
                     }
                 }
                 case LogEntry.Values values -> values(values, null);
-                case LogEntry.KeyedValue keyed -> values(keyed.value(), keys.named(keyed.key(), instance));
+                case LogEntry.KeyedValue keyed -> values(keyed.value(), new ValueKey(keys.named(keyed.key(), instance),
+                        originals.isEmpty() ? null : originals.get(reader.ordinal())));
             }
         }
         if (reader.isMalformed()) {
@@ -172,7 +183,7 @@ final class SessionTable implements OpenSessions.Turns {
         sessions.opened(session);
     }
 
-    private void values(LogEntry.Values values, @Nullable Digest key) {
+    private void values(LogEntry.Values values, @Nullable ValueKey key) {
         Session session = sessions.use(values.session());
         if (session == null) {
             counters().refused += values.count();
@@ -194,11 +205,11 @@ final class SessionTable implements OpenSessions.Turns {
     }
 
     @Override
-    public void deliver(LogEntry.Values values, @Nullable Digest key) {
+    public void deliver(LogEntry.Values values, @Nullable ValueKey key) {
         AtomicAppend append = appendIn(values, key);
         if (append != null && key != null) {
             judge(append, values, key);
-        } else if (key == null || isFirst(key, ValueDigests.of(onlyValueOf(values)))) {
+        } else if (key == null || isFirst(key.digest(), key.original() != null ? key.original() : ValueDigests.of(onlyValueOf(values)))) {
             add(values);
         }
     }
@@ -222,7 +233,7 @@ final class SessionTable implements OpenSessions.Turns {
      * Decodes an append from a value that has a key. Returns null if the value is not an append. The result is always
      * null below protocol level 3.
      */
-    private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable Digest key) {
+    private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable ValueKey key) {
         return key == null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
     }
 
@@ -230,15 +241,15 @@ final class SessionTable implements OpenSessions.Turns {
      * Decides whether an append succeeds, and applies it if so (rules T1 to T4). This method is called when the append
      * is next in its session's order. All values of the append share one number in the session.
      */
-    private void judge(AtomicAppend append, LogEntry.Values single, Digest key) {
+    private void judge(AtomicAppend append, LogEntry.Values single, ValueKey key) {
         if (streams == null) {
             // The new table knows nothing of earlier values, so its floor is the position just before this append.
             streams = new StreamTable(new Place(instance, index - 1), limits, rules);
         }
         StreamTable table = streams;
         boolean holds = table.holds(append);
-        boolean isRepeat = append.hasKey() && keys.find(key) != null && rules.looksAtKeyFirst();
-        if (append.hasKey() && (holds || isRepeat) && !isFirst(key, ValueDigests.of(append))) {
+        boolean isRepeat = append.hasKey() && keys.find(key.digest()) != null && rules.looksAtKeyFirst();
+        if (append.hasKey() && (holds || isRepeat) && !isFirst(key.digest(), key.original() != null ? key.original() : ValueDigests.of(append))) {
             return;
         }
         if (!holds || !append.hasKey()) {

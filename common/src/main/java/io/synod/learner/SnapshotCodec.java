@@ -10,6 +10,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.protocol.stream.ValueDigests;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes a {@link LogState} in big-endian order. The format depends on the log. Format 3, which earlier versions can
  * read, is written until the log announces a protocol level above 2. Format 4 adds the level, and is written from then
- * on. Format 5 adds the streams, and is written once the log contains an append. Format 6 adds the replicated objects,
+ * on. Format 5 adds the streams, and is written once the log contains an append. Format 6 adds the replicated objects and the last erasure,
  * and is written from protocol level 4 on. Format 2 can be read but is never written. It lacks the field "buffered
  * since instance". In the following layout, each field's size in bytes is given in parentheses:
  *
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   format number (4)
  *   from format 4 on: level (1), next level (1), first instance of the next level (8)
  *   only in format 6:
+ *     last instance with an erasure (8)
  *     has streams (1; the value is 0 or 1), objects are unknown through instance (8), that past is confirmed (1)
  *     objects: count (4), each:
  *       hash of the name (8), first changed at instance (8), last changed at instance (8), time of that instance (8)
@@ -37,8 +39,9 @@ import org.jspecify.annotations.Nullable;
  *     opened at instance (8), ordinal (4), nonce (16), window (4), next number (8), last used at instance (8),
  *     buffered since instance (8)
  *     buffered pieces: count (4), each:
- *       first number (8), count of values (4), length (4), has a key (1; the value is 0 or 1),
- *       digest of the key (16; only with a key), the values (as many bytes as the length says)
+ *       first number (8), count of values (4), length (4), kind of key (1: 0 none, 1 a key, 2 the key of an erased
+ *       value), digest of the key (16; from kind 1 on), the value's two original digests (32; only with kind 2),
+ *       the values (as many bytes as the length says)
  *   keys, least recently used first: count (4), each:
  *     digest of the key (16), digest of the value (16), delivered at instance (8), index (4), last used at instance (8)
  *   in format 5, and in format 6 if it has streams:
@@ -54,6 +57,10 @@ final class SnapshotCodec {
     private static final int FORMAT_WITH_LEVEL = 4;
     private static final int FORMAT = 3;
     private static final int FORMAT_WITHOUT_SINCE = 2;
+    private static final byte NO_KEY = 0;
+    private static final byte PLAIN_KEY = 1;
+    private static final byte KEY_OF_ERASED = 2;
+
     private static final int HEADER_BYTES_MAX = 2 * Integer.BYTES + 2 + 3 * Long.BYTES;
     private static final int HASH_BYTES = 2 * Long.BYTES;
     private static final int LIMITS_BYTES = 4 * Integer.BYTES + Long.BYTES;
@@ -69,6 +76,7 @@ final class SnapshotCodec {
     record Content(
             LogLevel level,
             @Nullable ObjectTable objects,
+            long lastErasure,
             long values,
             long hash,
             List<PrefixHash> kept,
@@ -76,6 +84,21 @@ final class SnapshotCodec {
             List<Session> sessions,
             List<Remembered> keys,
             @Nullable StreamTable streams) {}
+
+    /** The sessions of a snapshot, and the offsets at which their bytes begin and end. */
+    record Sessions(List<Session> sessions, int start, int end) {}
+
+    /** The part of a snapshot that precedes its sessions. */
+    private record Head(
+            int format,
+            LogLevel level,
+            long lastErasure,
+            boolean hasStreams,
+            @Nullable ObjectTable objects,
+            long values,
+            long hash,
+            List<PrefixHash> kept,
+            SessionLimits limits) {}
 
     private SnapshotCodec() {}
 
@@ -90,16 +113,18 @@ final class SnapshotCodec {
     }
 
     static int headLength(@Nullable ObjectTable objects, RollingHash hash) {
-        return HEADER_BYTES_MAX + (objects == null ? 0 : 1 + objects.length()) + HASH_BYTES * hash.kept().size()
+        return HEADER_BYTES_MAX + (objects == null ? 0 : Long.BYTES + 1 + objects.length()) + HASH_BYTES * hash.kept().size()
                 + LIMITS_BYTES;
     }
 
     static int length(Session.Buffered buffered) {
-        return BUFFERED_BYTES + (buffered.key() == null ? 0 : DIGEST_BYTES) + buffered.values().body().length();
+        ValueKey key = buffered.key();
+        int digests = key == null ? 0 : key.original() == null ? 1 : 3;
+        return BUFFERED_BYTES + digests * DIGEST_BYTES + buffered.values().body().length();
     }
 
     /** Writes everything that precedes the sessions, and the number of sessions. */
-    static void writeHead(LogLevel level, @Nullable ObjectTable objects, long values, RollingHash hash,
+    static void writeHead(LogLevel level, @Nullable ObjectTable objects, long lastErasure, long values, RollingHash hash,
             SessionTable table, ByteBuffer out) {
         if (level.equals(LogLevel.FIRST)) {
             out.putInt(FORMAT);
@@ -109,7 +134,7 @@ final class SnapshotCodec {
                     .put((byte) level.next()).putLong(level.start());
         }
         if (objects != null) {
-            objects.writeTo(out.put((byte) (table.streams() == null ? 0 : 1)));
+            objects.writeTo(out.putLong(lastErasure).put((byte) (table.streams() == null ? 0 : 1)));
         }
         out.putLong(values).putLong(hash.current());
         List<PrefixHash> kept = hash.kept();
@@ -134,10 +159,15 @@ final class SnapshotCodec {
     static void write(Session.Buffered buffered, ByteBuffer out) {
         LogEntry.Values values = buffered.values();
         out.putLong(values.firstNumber()).putInt(values.count()).putInt(values.body().length());
-        Digest key = buffered.key();
-        out.put((byte) (key == null ? 0 : 1));
+        ValueKey key = buffered.key();
+        ValueDigests original = key == null ? null : key.original();
+        out.put(key == null ? NO_KEY : original == null ? PLAIN_KEY : KEY_OF_ERASED);
         if (key != null) {
-            write(key, out);
+            write(key.digest(), out);
+        }
+        if (original != null) {
+            write(original.essence(), out);
+            write(original.verbatim(), out);
         }
         values.body().writeTo(out);
     }
@@ -191,39 +221,69 @@ final class SnapshotCodec {
     static Content read(Bytes bytes, LearnerRules rules) {
         ByteBuffer in = bytes.buffer();
         try {
-            int format = in.getInt();
-            if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_OBJECTS) {
-                throw new IllegalArgumentException(
-                        "a snapshot of format " + format + "; this build reads " + FORMAT_WITHOUT_SINCE
-                                + " to " + FORMAT_WITH_OBJECTS);
-            }
-            LogLevel level =
-                    format >= FORMAT_WITH_LEVEL ? new LogLevel(in.get(), in.get(), in.getLong()) : LogLevel.FIRST;
-            boolean hasStreams = format == FORMAT_WITH_OBJECTS ? in.get() != 0 : format == FORMAT_WITH_STREAMS;
-            ObjectTable objects = format == FORMAT_WITH_OBJECTS ? objects(in) : null;
-            long values = in.getLong();
-            long hash = in.getLong();
-            List<PrefixHash> kept = new ArrayList<>();
-            for (int left = count(in, HASH_BYTES, ProtocolLimits.HASHES_MAX); left > 0; left--) {
-                kept.add(new PrefixHash(in.getLong(), in.getLong()));
-            }
-            SessionLimits limits = new SessionLimits(in.getInt(), in.getInt(), in.getLong(), in.getInt());
-            List<Session> sessions = new ArrayList<>();
-            for (int left = count(in, SESSION_BYTES - Long.BYTES, limits.sessionsMax()); left > 0; left--) {
-                sessions.add(session(in, format));
-            }
+            Head head = head(in);
+            SessionLimits limits = head.limits();
+            List<Session> sessions = sessions(in, head);
             List<Remembered> keys = new ArrayList<>();
             for (int left = count(in, KEY_BYTES, limits.keysMax()); left > 0; left--) {
                 keys.add(new Remembered(digest(in), digest(in), in.getLong(), in.getInt(), in.getLong()));
             }
-            StreamTable streams = hasStreams ? streams(in, limits, rules) : null;
+            StreamTable streams = head.hasStreams() ? streams(in, limits, rules) : null;
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }
-            return new Content(level, objects, values, hash, kept, limits, sessions, keys, streams);
+            return new Content(head.level(), head.objects(), head.lastErasure(), head.values(), head.hash(), head.kept(), limits, sessions, keys, streams);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a snapshot that is too short", e);
         }
+    }
+
+    /**
+     * Decodes only the sessions of a snapshot. A snapshot of format 2 is from before streams, and counts as having no
+     * sessions, because sessions are never written in that format.
+     *
+     * @throws IllegalArgumentException if the snapshot is damaged or of another format
+     */
+    static Sessions sessionsIn(Bytes bytes) {
+        ByteBuffer in = bytes.buffer();
+        int origin = in.position();
+        try {
+            Head head = head(in);
+            int start = in.position() - origin + Integer.BYTES;
+            List<Session> sessions = sessions(in, head);
+            return new Sessions(head.format() == FORMAT_WITHOUT_SINCE ? List.of() : sessions, start,
+                    in.position() - origin);
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("a snapshot that is too short", e);
+        }
+    }
+
+    private static Head head(ByteBuffer in) {
+        int format = in.getInt();
+        if (format < FORMAT_WITHOUT_SINCE || format > FORMAT_WITH_OBJECTS) {
+            throw new IllegalArgumentException("a snapshot of format " + format + "; this build reads "
+                    + FORMAT_WITHOUT_SINCE + " to " + FORMAT_WITH_OBJECTS);
+        }
+        LogLevel level = format >= FORMAT_WITH_LEVEL ? new LogLevel(in.get(), in.get(), in.getLong()) : LogLevel.FIRST;
+        long lastErasure = format == FORMAT_WITH_OBJECTS ? in.getLong() : 0;
+        boolean hasStreams = format == FORMAT_WITH_OBJECTS ? in.get() != 0 : format == FORMAT_WITH_STREAMS;
+        ObjectTable objects = format == FORMAT_WITH_OBJECTS ? objects(in) : null;
+        long values = in.getLong();
+        long hash = in.getLong();
+        List<PrefixHash> kept = new ArrayList<>();
+        for (int left = count(in, HASH_BYTES, ProtocolLimits.HASHES_MAX); left > 0; left--) {
+            kept.add(new PrefixHash(in.getLong(), in.getLong()));
+        }
+        return new Head(format, level, lastErasure, hasStreams, objects, values, hash, kept,
+                new SessionLimits(in.getInt(), in.getInt(), in.getLong(), in.getInt()));
+    }
+
+    private static List<Session> sessions(ByteBuffer in, Head head) {
+        List<Session> sessions = new ArrayList<>();
+        for (int left = count(in, SESSION_BYTES - Long.BYTES, head.limits().sessionsMax()); left > 0; left--) {
+            sessions.add(session(in, head.format()));
+        }
+        return sessions;
     }
 
     private static ObjectTable objects(ByteBuffer in) {
@@ -247,7 +307,10 @@ final class SnapshotCodec {
             long firstNumber = in.getLong();
             int count = in.getInt();
             int length = count(in, 1, SessionLimits.BUFFERED_BYTES_MAX);
-            Digest key = in.get() == 0 ? null : digest(in);
+            byte kind = in.get();
+            ValueKey key = kind == NO_KEY
+                    ? null
+                    : new ValueKey(digest(in), kind == KEY_OF_ERASED ? new ValueDigests(digest(in), digest(in)) : null);
             session.buffer(new Session.Buffered(
                     new LogEntry.Values(id, firstNumber, count, Bytes.read(in, length)), key));
         }

@@ -40,14 +40,14 @@ final class SnapshotWriter {
 
     private Iterator<Map.Entry<Long, Place>> ends = Collections.emptyIterator();
 
-    SnapshotWriter(LogLevel level, @Nullable ObjectTable objects, long values, RollingHash hash, SessionTable table) {
+    SnapshotWriter(LogLevel level, @Nullable ObjectTable objects, long lastErasure, long values, RollingHash hash, SessionTable table) {
         sessions = table.open().iterator();
         keys = table.keys().all().iterator();
         keyCount = table.keys().size();
         streams = table.streams();
         partBytes = (int) Math.min(PART_BYTES, SnapshotCodec.lengthMax(objects, hash, table));
         out = ByteBuffer.allocate(SnapshotCodec.headLength(objects, hash));
-        SnapshotCodec.writeHead(level, objects, values, hash, table, out);
+        SnapshotCodec.writeHead(level, objects, lastErasure, values, hash, table, out);
     }
 
     /**

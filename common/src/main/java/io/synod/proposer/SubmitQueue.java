@@ -147,6 +147,9 @@ final class SubmitQueue {
                 case LogEntry.Timestamp unused -> {
                     return Reason.MALFORMED;
                 }
+                case LogEntry.Erasure unused -> {
+                    return Reason.MALFORMED;
+                }
                 case LogEntry.Members unused -> {
                     return Reason.MALFORMED;
                 }

@@ -14,6 +14,12 @@ final class EntryLayout {
     static final int KIND_KEYED_VALUE = 6;
 
     static final int KIND_MEMBERS = 7;
+
+    /** The code of an erasure. Levels below {@link io.synod.protocol.Levels#BOUND} do not have this kind. */
+    static final int KIND_ERASURE = 8;
+
+    /** The code of the head of a {@link RewrittenBatch}. It never appears in a decided batch. */
+    static final int KIND_REWRITTEN = 121;
     /**
      * The code of a {@link LogEntry.OtherSessions} entry, which summarizes other clients' values in {@link Envelopes}.
      */

@@ -5,6 +5,8 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamLimits;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +115,7 @@ public final class EntryReader {
             case EntryLayout.KIND_VALUES -> length >= EntryLayout.VALUES_PREFIX_BYTES ? values(length) : null;
             case EntryLayout.KIND_KEYED_VALUE -> length >= EntryLayout.KEYED_PREFIX_BYTES ? keyedValue(length) : null;
             case EntryLayout.KIND_MEMBERS -> members(length);
+            case EntryLayout.KIND_ERASURE -> level >= Levels.BOUND ? erasure(length) : null;
             case EntryLayout.KIND_TIMESTAMP ->
                     length == Long.BYTES && level >= Levels.LINKS ? new LogEntry.Timestamp(in.getLong()) : null;
             case EntryLayout.KIND_LEVEL_MARK -> length == 0 && level >= Levels.LINKS ? new LogEntry.LevelMark() : null;
@@ -218,6 +221,15 @@ public final class EntryReader {
         int start = in.position();
         in.position(start + length);
         return LogEntry.Members.read(batch.slice(start, length).buffer());
+    }
+
+    private @Nullable LogEntry erasure(int length) {
+        int nameBytes = length - Place.BYTES;
+        if (nameBytes < 1 || nameBytes > StreamLimits.NAME_BYTES_MAX) {
+            return null;
+        }
+        Place before = Place.read(in);
+        return new LogEntry.Erasure(Bytes.read(in, nameBytes), before);
     }
 
     private static boolean isNumber(long number) {

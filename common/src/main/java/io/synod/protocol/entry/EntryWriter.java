@@ -3,6 +3,7 @@ package io.synod.protocol.entry;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.stream.Place;
 import java.util.Arrays;
 
 /**
@@ -47,6 +48,15 @@ public final class EntryWriter {
         putLong(entry.nonceHigh());
         putLong(entry.nonceLow());
         putInt(entry.window());
+        return this;
+    }
+
+    /** Adds an erasure. Only erasures and a timestamp may share its batch. */
+    public EntryWriter erasure(LogEntry.Erasure entry) {
+        header(EntryLayout.KIND_ERASURE, Place.BYTES + entry.stream().length());
+        putLong(entry.before().instance());
+        putInt(entry.before().index());
+        put(entry.stream());
         return this;
     }
 

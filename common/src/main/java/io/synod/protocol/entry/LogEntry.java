@@ -1,12 +1,15 @@
 package io.synod.protocol.entry;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.stream.Place;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +94,28 @@ public sealed interface LogEntry {
                     .putInt(distance)
                     .put(members)
                     .array());
+        }
+    }
+
+    /**
+     * Erases the values of a stream that were delivered before a place and before this entry (rule E2). Only erasures
+     * and a timestamp share a batch with this entry. Deciding it twice does no harm.
+     *
+     * @param stream the stream's name, 1 to 255 bytes of UTF-8
+     */
+    record Erasure(Bytes stream, Place before) implements LogEntry {
+
+        /** Returns the erasures of a batch. For a batch of any other kind, this method reads only one byte. */
+        public static List<Erasure> allIn(Bytes batch) {
+            if (batch.isEmpty() || batch.at(0) != EntryLayout.KIND_ERASURE) {
+                return List.of();
+            }
+            List<Erasure> erasures = new ArrayList<>();
+            EntryReader reader = new EntryReader(batch, Levels.BOUND);
+            while (reader.next() instanceof Erasure erasure) {
+                erasures.add(erasure);
+            }
+            return erasures;
         }
     }
 

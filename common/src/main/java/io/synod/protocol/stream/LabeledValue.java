@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>the application's value.
  * </ol>
  *
- * @param whole the whole encoded value
+ * <p>An <i>erased</i> value keeps its streams and its length. It has another kind, no headers, and zeros in place of
+ * the rest.
+ *
+ * @param whole the whole encoded value; without the zeros if the value is erased
  * @param headersAt the offset in {@code whole} of the field that holds the total length of the headers
  */
 public record LabeledValue(Bytes whole, int headersAt) {
@@ -32,6 +36,8 @@ public record LabeledValue(Bytes whole, int headersAt) {
     static final int KIND_LAST = 1;
     static final int KIND_FOLLOWED = 2;
     static final int KIND_APPEND = 3;
+    private static final int KIND_ERASED_LAST = 4;
+    private static final int KIND_ERASED_FOLLOWED = 5;
 
     /**
      * The first four bytes of the mark that begins every labeled value. The mark was drawn at random, so that no value
@@ -74,7 +80,8 @@ public record LabeledValue(Bytes whole, int headersAt) {
      */
     public static @Nullable LabeledValue of(Bytes value) {
         int kind = kindOf(value);
-        if (kind != KIND_LAST && kind != KIND_FOLLOWED || value.length() == MARK_BYTES) {
+        boolean isErased = kind == KIND_ERASED_LAST || kind == KIND_ERASED_FOLLOWED;
+        if (kind != KIND_LAST && kind != KIND_FOLLOWED && !isErased || value.length() == MARK_BYTES) {
             return null;
         }
         int streams = unsigned(value, MARK_BYTES);
@@ -84,6 +91,9 @@ public record LabeledValue(Bytes whole, int headersAt) {
         }
         if (streams > StreamLimits.STREAMS_A_VALUE_MAX || at + Short.BYTES > value.length()) {
             return null;
+        }
+        if (isErased) {
+            return twoBytes(value, at) == 0 ? new LabeledValue(value.slice(0, at + Short.BYTES), at) : null;
         }
         int end = at + Short.BYTES + twoBytes(value, at);
         return end <= value.length() && areHeaders(value, at + Short.BYTES, end) ? new LabeledValue(value, at) : null;
@@ -111,7 +121,25 @@ public record LabeledValue(Bytes whole, int headersAt) {
 
     /** Returns whether another value of the same append follows. */
     public boolean hasMore() {
-        return whole.at(MARK_BYTES - 1) == KIND_FOLLOWED;
+        int kind = whole.at(MARK_BYTES - 1);
+        return kind == KIND_FOLLOWED || kind == KIND_ERASED_FOLLOWED;
+    }
+
+    /** Returns whether the value is erased, so that it has neither headers nor bytes. */
+    public boolean isErased() {
+        return whole.at(MARK_BYTES - 1) >= KIND_ERASED_LAST;
+    }
+
+    /**
+     * Erases this value in a copy of the bytes that hold it.
+     *
+     * @param original the bytes of which this value is a slice
+     */
+    public void eraseIn(byte[] copy, Bytes original) {
+        int at = whole.offsetIn(original);
+        Objects.checkFromIndexSize(at, whole.length(), copy.length);
+        copy[at + MARK_BYTES - 1] = (byte) (hasMore() ? KIND_ERASED_FOLLOWED : KIND_ERASED_LAST);
+        Arrays.fill(copy, at + headersAt, at + whole.length(), (byte) 0);
     }
 
     /** Returns the names of the streams, in UTF-8. */

@@ -22,6 +22,12 @@ public record ValueDigests(Digest essence, Digest verbatim) {
         return new ValueDigests(essence.equals(value) ? verbatim : Digest.of(essence), verbatim);
     }
 
+    /** Returns the digests of a keyed value, whether it is an append or not. */
+    public static ValueDigests ofAny(Bytes value) {
+        AtomicAppend append = AtomicAppend.read(value);
+        return append == null ? of(value) : of(append);
+    }
+
     /** Returns the digests of an append, which do not cover its conditions (rule T4). */
     public static ValueDigests of(AtomicAppend append) {
         Digest verbatim = append.identity();

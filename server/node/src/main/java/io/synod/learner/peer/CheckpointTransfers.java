@@ -41,7 +41,7 @@ final class CheckpointTransfers {
         LogState state = LogState.of(target.state(base));
         long count = peer.log(base.instance() + 1, (theirs, first, batches) -> {
             PeerSource.requireLog(log, theirs);
-            batches.forEach(batch -> tails.add(batch, state.apply(tails.last() + 1, batch.checksum(), batch)));
+            batches.forEach(batch -> tails.add(batch, state.apply(tails.last() + 1, batch)));
         });
         if (count == 0) {
             throw new IOException("it has no instance after " + base.instance());

@@ -2,6 +2,7 @@ package io.synod.learner.peer;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ProtocolLimits;
+import io.synod.protocol.entry.RewrittenBatch;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class LogFrames {
         long named = in.readLong();
         long check = in.readLong();
         int length = in.readInt();
-        if (named != instance || length < 0 || length > ProtocolLimits.MESSAGE_BYTES_MAX) {
+        if (named != instance || length < 0 || length > ProtocolLimits.MESSAGE_BYTES_MAX + RewrittenBatch.HEAD_BYTES_MAX) {
             throw new IOException("a frame of instance " + named + " and " + length + " bytes came where instance "
                     + instance + " was due");
         }

@@ -66,7 +66,7 @@ public final class CopyCheck {
                     base == null ? LogState.empty() : LogState.of(LogRecords.snapshot(base, table.readSnapshot(base)));
             for (long instance = state.position() + 1; instance <= last; instance++) {
                 Bytes batch = LogRecords.read(instance, table.read(instance)).batch();
-                var unused = state.apply(instance, batch.checksum(), batch);
+                var unused = state.apply(instance, batch);
             }
             return state.nextLevel();
         } catch (IllegalArgumentException | BufferUnderflowException e) {

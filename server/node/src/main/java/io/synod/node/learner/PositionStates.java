@@ -45,7 +45,7 @@ public final class PositionStates {
             if (delivered == null) {
                 throw new IllegalArgumentException("instance " + next + " is not delivered yet");
             }
-            state.apply(next, delivered.batch().checksum(), delivered.batch());
+            state.apply(next, delivered.batch());
         }
         return state.snapshot(log.logId());
     }

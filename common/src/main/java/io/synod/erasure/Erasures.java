@@ -1,0 +1,127 @@
+package io.synod.erasure;
+
+import io.synod.learner.Delivered;
+import io.synod.learner.Run;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.LabeledCopy;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.RewrittenBatch;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Place;
+import io.synod.role.Deterministic;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The erasures that a learner has delivered and has not finished. Until the instances are rewritten, readers get them
+ * through {@link #mask} (rule E2).
+ */
+@Deterministic
+public final class Erasures {
+
+    private final Map<Bytes, Place> ends;
+    private final ErasureRules rules;
+
+    /**
+     * @param ends an empty map, which takes for each stream the place before which its values are erased. With a
+     *     concurrent map, any thread may call {@link #mask} while one thread adds erasures
+     */
+    public Erasures(Map<Bytes, Place> ends) {
+        this(ends, new ErasureRules());
+    }
+
+    Erasures(Map<Bytes, Place> ends, ErasureRules rules) {
+        this.ends = ends;
+        this.rules = rules;
+    }
+
+    /** Adds the erasures of the batch that was decided in an instance, if it has any. */
+    public void add(long instance, Bytes batch) {
+        for (LogEntry.Erasure erasure : LogEntry.Erasure.allIn(batch)) {
+            Place own = new Place(instance, 0);
+            ends.merge(erasure.stream(), own.isBefore(erasure.before()) ? own : erasure.before(),
+                    (one, other) -> one.isBefore(other) ? other : one);
+        }
+    }
+
+    /** Returns the names of the streams that are being erased, in UTF-8. */
+    public Set<Bytes> streams() {
+        return ends.keySet();
+    }
+
+    /** Returns an instance as readers get it: with its delivered values erased, as far as these erasures reach. */
+    public Delivered mask(Delivered delivered) {
+        Delivered masked = ends.isEmpty() ? null : rewrite(delivered, unused -> {}, unused -> false);
+        return masked == null ? delivered : masked;
+    }
+
+    ErasureRules rules() {
+        return rules;
+    }
+
+    /** Returns whether a value belongs to a stream that is being erased, wherever the value is. */
+    boolean concerns(LabeledValue value) {
+        return rules.streamsThatErase(value.streams()).stream().anyMatch(ends::containsKey);
+    }
+
+    private boolean reaches(LabeledValue value, Place place) {
+        for (Bytes stream : rules.streamsThatErase(value.streams())) {
+            Place before = ends.get(stream);
+            if (before != null && rules.reaches(before, place)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Erases the values of an instance that these erasures reach.
+     *
+     * @param staysBuffered takes each value that stays, belongs to a stream that is being erased, and had waited for
+     *     its turn. It is called before {@code erasesOther}
+     * @param erasesOther says whether to erase a copy in the batch that this instance does not deliver directly
+     * @return null if nothing changes
+     */
+    @Nullable
+    Delivered rewrite(Delivered delivered, Consumer<LabeledCopy> staysBuffered, Predicate<LabeledCopy> erasesOther) {
+        Bytes batch = delivered.batch();
+        Set<Integer> erasedAt = new HashSet<>();
+        Set<Integer> keptAt = new HashSet<>();
+        List<Run> runs = new ArrayList<>();
+        for (Run run : delivered.runs()) {
+            byte @Nullable [] body = null;
+            int offset = 0;
+            for (Bytes bytes : run.values()) {
+                LabeledValue value = LabeledValue.of(bytes);
+                if (value != null && !value.isErased() && concerns(value)) {
+                    boolean isReached = reaches(value, new Place(delivered.instance(), run.firstIndex() + offset));
+                    if (bytes.offsetIn(batch) >= 0) {
+                        (isReached ? erasedAt : keptAt).add(bytes.offsetIn(batch));
+                    } else if (isReached) {
+                        body = body == null ? run.body().toByteArray() : body;
+                        value.eraseIn(body, run.body());
+                    } else {
+                        staysBuffered.accept(new LabeledCopy(run.session(), run.firstNumber() + offset, value));
+                    }
+                }
+                offset++;
+            }
+            runs.add(body == null ? run : run.withBody(Bytes.wrap(body)));
+        }
+        Bytes rewritten = RewrittenBatch.erase(batch, copy -> {
+            int at = copy.value().whole().offsetIn(batch);
+            return erasedAt.contains(at) || !keptAt.contains(at) && erasesOther.test(copy);
+        });
+        Delivered erased = new Delivered(delivered.instance(), batch, runs);
+        if (rewritten != null) {
+            return erased.withBatch(rules.kept(rewritten));
+        }
+        return runs.equals(delivered.runs()) ? null : erased;
+    }
+}
