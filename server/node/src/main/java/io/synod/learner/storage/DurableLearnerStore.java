@@ -26,7 +26,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -417,6 +419,32 @@ public final class DurableLearnerStore implements LearnerStore {
         Files.createDirectories(target);
         records.copyTo(target.resolve(opened.engine().getFileName()));
         opened.copyNotesTo(target);
+    }
+
+    @Override
+    public void beginErasure(long instance, Bytes batch) {}
+
+    @Override
+    public NavigableMap<Long, Bytes> unfinishedErasures() {
+        return Collections.emptyNavigableMap();
+    }
+
+    @Override
+    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
+        throw new IOException("this store cannot erase yet");
+    }
+
+    @Override
+    public void rewrite(LearnerSnapshot rewritten) throws IOException, InterruptedException {
+        throw new IOException("this store cannot erase yet");
+    }
+
+    @Override
+    public void dropSnapshot(long instance) {}
+
+    @Override
+    public void purge(long through) throws IOException, InterruptedException {
+        throw new IOException("this store cannot erase yet");
     }
 
     @Override

@@ -5,9 +5,12 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.SuspectLog;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.StorageState;
+import java.io.IOException;
 import java.util.List;
+import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,43 @@ public interface LearnerStore extends AutoCloseable {
 
     /** Replaces the store's contents with a snapshot that lies beyond the last instance. */
     void restore(LearnerSnapshot snapshot);
+
+    /**
+     * Notes an erasure, which is durable no later than its instance (rule E6). It is called right before the
+     * {@link #append} of that instance, or before the {@link #restore} of a snapshot at that instance.
+     *
+     * @param batch the instance's batch; empty before a snapshot
+     */
+    void beginErasure(long instance, Bytes batch);
+
+    /**
+     * Returns the batches of the erasures that {@link #recover} found noted and not purged, by instance. None lies
+     * beyond the last stored instance.
+     */
+    NavigableMap<Long, Bytes> unfinishedErasures();
+
+    /**
+     * Replaces stored instances, and returns when reads see their new form. Instances that were cut meanwhile are left
+     * out. One thread, not the loop's, rewrites and purges.
+     *
+     * @param instances instances up to {@link #stored}, in descending order
+     * @throws IOException if the disk is full or the store is closed; the call may be repeated
+     */
+    void rewrite(List<Delivered> instances) throws IOException, InterruptedException;
+
+    /** Replaces a snapshot, unless it was dropped meanwhile; otherwise as {@link #rewrite(List)}. */
+    void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException;
+
+    /** Forgets a snapshot that cannot be rewritten, because the log after it is gone. */
+    void dropSnapshot(long instance);
+
+    /**
+     * Removes from the store's files each record that was rewritten, cut, replaced, truncated or dropped, also before a
+     * crash. Then it durably drops the notes of the erasures up to an instance.
+     *
+     * @throws IOException if the disk is full or the store is closed; the call may be repeated
+     */
+    void purge(long through) throws IOException, InterruptedException;
 
     /** Returns the first kept instance, or the instance after {@link #stored} if none is kept. */
     long first();

@@ -5,11 +5,14 @@ import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.SuspectLog;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.runtime.StorageState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +63,33 @@ public final class MemoryLearnerStore implements LearnerStore {
         snapshots.put(snapshot.instance(), snapshot);
         stored = snapshot.instance();
     }
+
+    /** Notes nothing, because the next start begins with an empty store. */
+    @Override
+    public void beginErasure(long instance, Bytes batch) {}
+
+    @Override
+    public NavigableMap<Long, Bytes> unfinishedErasures() {
+        return Collections.emptyNavigableMap();
+    }
+
+    /** Does nothing, because this store keeps no instances. */
+    @Override
+    public void rewrite(List<Delivered> instances) {}
+
+    @Override
+    public void rewrite(LearnerSnapshot snapshot) {
+        snapshots.replace(snapshot.instance(), snapshot);
+    }
+
+    @Override
+    public void dropSnapshot(long instance) {
+        snapshots.remove(instance);
+    }
+
+    /** Does nothing, because this store has no files. */
+    @Override
+    public void purge(long through) {}
 
     @Override
     public long first() {

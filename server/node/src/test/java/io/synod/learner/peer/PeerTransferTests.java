@@ -46,7 +46,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -89,6 +91,26 @@ class PeerTransferTests {
 
         @Override
         public void restore(LearnerSnapshot taken) {}
+
+        @Override
+        public void beginErasure(long instance, Bytes batch) {}
+
+        @Override
+        public NavigableMap<Long, Bytes> unfinishedErasures() {
+            return Collections.emptyNavigableMap();
+        }
+
+        @Override
+        public void rewrite(List<Delivered> instances) {}
+
+        @Override
+        public void rewrite(LearnerSnapshot rewritten) {}
+
+        @Override
+        public void dropSnapshot(long instance) {}
+
+        @Override
+        public void purge(long through) {}
 
         @Override
         public long first() {
