@@ -77,6 +77,7 @@ public class Acceptor implements Role {
     private final PromisePages pages;
     private final Registrations registrations;
     private final Trimming trimming;
+    private final Purging purging;
     private final Departure departure;
     private final BeaconTimer beacons;
     private final LeaderContact leader = new LeaderContact();
@@ -125,6 +126,7 @@ public class Acceptor implements Role {
         highestDurable = accepted.highest();
         pages = new PromisePages(settings, rules, accepted, formation);
         trimming = new Trimming(settings, rules, formation, accepted, counters);
+        purging = new Purging(rules, recovered.trimPoint());
         departure = new Departure(settings, registrations);
         beacons = new BeaconTimer(settings.heartbeatIntervalNanos());
         promised = recovered.promised();
@@ -268,6 +270,7 @@ public class Acceptor implements Role {
         accepted.onRound();
         leader.onRound(nowNanos);
         trimming.onRound(nowNanos, effects);
+        purging.onRound(accepted.trimPoint(), effects);
         noteTrimPoint();
         if (watermark > writtenWatermark && !effects.writes().isEmpty()) {
             // The watermark is written only along with other writes, so it never causes a sync of its own.
@@ -489,12 +492,14 @@ public class Acceptor implements Role {
     public void onCommitBegun() {
         highestInCommit = accepted.highest();
         leader.onCommitBegun();
+        purging.onCommitBegun();
     }
 
     @Override
     public void onCommitted() {
         highestDurable = Math.max(highestDurable, highestInCommit);
         leader.onCommitted();
+        purging.onCommitted();
     }
 
     private void onResendRequest(Sender from, ResendRequest request, Effects effects) {
@@ -573,6 +578,7 @@ public class Acceptor implements Role {
         if (trimmed > accepted.trimPoint()) {
             effects.write(new AcceptorWrite.TrimAdvanced(trimmed));
             accepted.trim(trimmed);
+            purging.onTakeOver(trimmed);
             noteTrimPoint();
         }
     }
@@ -633,6 +639,16 @@ public class Acceptor implements Role {
      */
     public void diskLow(boolean low) {
         accepted.diskLow(low);
+    }
+
+    /** Records that the purge that a {@link PurgeDue} with this trim point asked for is done. */
+    public void purged(long trimPoint) {
+        purging.onPurged(trimPoint);
+    }
+
+    /** Records that the purge that a {@link PurgeDue} asked for has failed. It is due again when a learner asks. */
+    public void purgeFailed() {
+        purging.onFailed();
     }
 
     /** Returns the state as it is now. */

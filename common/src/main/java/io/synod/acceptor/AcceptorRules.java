@@ -85,6 +85,19 @@ class AcceptorRules {
         return Math.min(asked, durableAtQuorum);
     }
 
+    /** Returns whether the store may be purged for an erasure. Its instance must be durably trimmed (rule E5). */
+    boolean mayPurge(long erasure, long durableTrimPoint) {
+        return durableTrimPoint >= erasure;
+    }
+
+    /**
+     * Returns the instance up to which an acceptor says that it has finished all erasures. A trim is not enough,
+     * because the store's files hold trimmed batches until they are purged (rule E5).
+     */
+    long confirmsErasure(long purged, long durableTrimPoint) {
+        return purged;
+    }
+
     /**
      * Returns whether lack of room justifies a trim with fewer learners than the trim quorum. It does if the acceptor
      * is nearly full (rule S9).

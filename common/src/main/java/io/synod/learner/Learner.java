@@ -61,6 +61,8 @@ public final class Learner implements Role {
     /** The number of the newest membership whose learners have no checkpoint that this learner lacks. */
     private int settledIn = Integer.MAX_VALUE;
 
+    private long erasedThrough;
+
     /** Passes on to the reports and the trim requests what {@link Decisions} finds out. */
     private final class Events implements Decisions.Listener {
 
@@ -234,6 +236,14 @@ public final class Learner implements Role {
     /** Records that the service has made the delivered log durable up to an instance. */
     public void stored(long through) {
         delivery.durable().stored(through);
+    }
+
+    /**
+     * Records that the service has finished all erasures up to an instance: none of its files holds what they erase.
+     * The service calls this at its start and after each pass (rule E5).
+     */
+    public void erased(long through) {
+        erasedThrough = Math.max(erasedThrough, through);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.synod.acceptor.storage;
 
 import io.synod.acceptor.AcceptorRecovery;
 import io.synod.runtime.StorageEngine;
+import java.io.IOException;
 
 /**
  * Stores an acceptor's state. A commit holds {@link io.synod.acceptor.AcceptorWrite}s, and may hold writes of other
@@ -15,6 +16,16 @@ public interface AcceptorStore extends StorageEngine, AutoCloseable {
      * @throws io.synod.runtime.StoreUnusableException if the acceptor must not or cannot start on this store
      */
     AcceptorRecovery recover();
+
+    /**
+     * Removes every trace of the batches at or below a trim point from the store's files, also of those that were
+     * replaced or trimmed before a crash (rule E5). One thread calls this, which is not the loop's, and commits go on
+     * meanwhile. The call ends before {@link #close}.
+     *
+     * @param trimPoint a trim point that is durable
+     * @throws IOException if a file may still hold such a batch; a later call tries again
+     */
+    void purge(long trimPoint) throws IOException, InterruptedException;
 
     /** Finishes any commit in flight and releases all resources. It may be called after {@link #recover} threw. */
     @Override

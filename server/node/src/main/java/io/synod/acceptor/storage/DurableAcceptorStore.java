@@ -313,6 +313,11 @@ public final class DurableAcceptorStore implements AcceptorStore {
     }
 
     @Override
+    public void purge(long trimPoint) throws IOException, InterruptedException {
+        throw new IOException("the store in " + path + " cannot purge its files");
+    }
+
+    @Override
     public StorageState state() {
         return new StorageState("rocksdb", path, StoreFiles.bytesBelow(path), freeBytes());
     }

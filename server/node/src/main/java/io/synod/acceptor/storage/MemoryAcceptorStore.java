@@ -41,6 +41,10 @@ public final class MemoryAcceptorStore implements AcceptorStore {
         return memory.state();
     }
 
+    /** There are no files, and the acceptor has dropped the trimmed batches from its memory. */
+    @Override
+    public void purge(long trimPoint) {}
+
     @Override
     public void close() {}
 }

@@ -4,6 +4,7 @@ import io.synod.acceptor.AcceptorRecovery;
 import io.synod.role.Write;
 import io.synod.runtime.CommitReports;
 import io.synod.runtime.StorageState;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -71,6 +72,11 @@ public final class TimedAcceptorStore implements AcceptorStore {
     @Override
     public long freeBytes() {
         return store.freeBytes();
+    }
+
+    @Override
+    public void purge(long trimPoint) throws IOException, InterruptedException {
+        store.purge(trimPoint);
     }
 
     @Override

@@ -42,6 +42,9 @@ class TimedAcceptorStoreTests {
         }
 
         @Override
+        public void purge(long trimPoint) {}
+
+        @Override
         public void close() {}
     }
 
