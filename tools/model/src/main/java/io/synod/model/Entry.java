@@ -23,6 +23,11 @@ record Entry(Place place, Submitted.Member member, long known, String witness, b
         return member.submitted();
     }
 
+    /** Returns whether the value is known only as erased, so that nobody can say which write it belongs to. */
+    boolean isNameless() {
+        return submitted().isNameless();
+    }
+
     /** Joins two reports of this entry. */
     Entry with(Entry same) {
         Entry first = known <= same.known ? this : same;

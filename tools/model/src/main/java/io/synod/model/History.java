@@ -88,6 +88,19 @@ public final class History {
         }
     }
 
+    /**
+     * Records an attempt to erase a stream.
+     *
+     * @param before the values before this place are erased; null for all that are known by now
+     */
+    public ErasureCall erase(String caller, String stream, @Nullable Place before) {
+        synchronized (clock) {
+            ErasureCall call = new ErasureCall(clock, caller, stream, before);
+            answers.erasures.computeIfAbsent(stream, _ -> new ArrayList<>()).add(call);
+            return call;
+        }
+    }
+
     /** Records that a reader asks for values. */
     public Read read(String reader, Selection selection) {
         synchronized (clock) {
@@ -152,9 +165,11 @@ public final class History {
     private void judge(Content content, Reconstruction known, Violations violations) {
         WriteJudge.judge(content, logs, violations);
         ConflictJudge.judge(content, known, logs, answers.writes, violations);
-        ConsumerJudge.judge(content, known, violations);
+        ErasureJudge erasures = new ErasureJudge(content, logs, answers);
+        erasures.judge(violations);
+        ConsumerJudge.judge(content, known, erasures, violations);
         answers.reads.stream().filter(read -> read.log.equals(content.log.id))
-                .forEach(read -> ReadJudge.judge(read, content, logs, violations));
+                .forEach(read -> ReadJudge.judge(read, content, logs, erasures, violations));
         objects.forEach((object, calls) -> ObjectJudge.judge(object, calls, content, logs, violations));
         locks.forEach((lock, calls) -> LockJudge.judge(lock, calls, content, logs, violations));
     }

@@ -26,5 +26,10 @@ public enum Promise {
     /** A lock has one holder at a time, and each holder has a higher fencing number than all earlier holders. */
     LOCK,
     /** A consumer has one result for each of its values. */
-    CONSUMER
+    CONSUMER,
+    /**
+     * A value is erased only if an erasure reaches it, and it keeps its place and its streams. A learner that has
+     * delivered the erasure gives its bytes to nobody.
+     */
+    ERASURE
 }

@@ -12,8 +12,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Read {
 
-    /** The reader got {@code count} values from {@code from} up to, and without, {@code next}. */
-    record Range(Place from, Place next, int count) {}
+    /** What the reader got from {@code from} up to, and without, {@code next}. */
+    static final class Range {
+
+        final Place from;
+        /** The learner had delivered this instance before it was asked. */
+        final long delivered;
+        /** The places of the values that came with their bytes, in order. */
+        final List<Place> whole = new ArrayList<>(0);
+        final List<Place> erased = new ArrayList<>(0);
+        Place next;
+        /** The tick at which the reader reached {@code next}. */
+        long ended;
+
+        private Range(Place from, long delivered) {
+            this.from = from;
+            this.next = from;
+            this.delivered = delivered;
+        }
+
+        int count() {
+            return whole.size() + erased.size();
+        }
+
+        private void extend(Place reached, long now) {
+            next = reached;
+            ended = now;
+        }
+    }
 
     /** A short range points closely at the value that it lacks. */
     private static final int RANGE_VALUES_MAX = 64;
@@ -27,8 +53,7 @@ public final class Read {
     boolean isLinearizable;
     private final Clock clock;
     private final Answers answers;
-    private final List<Range> ranges = new ArrayList<>(0);
-    private Range open = new Range(Place.FIRST, Place.FIRST, 0);
+    private final List<Range> ranges = new ArrayList<>(List.of(new Range(Place.FIRST, 0)));
 
     Read(Clock clock, Answers answers, String reader, Selection selection) {
         this.clock = clock;
@@ -49,7 +74,7 @@ public final class Read {
                 throw new IllegalStateException(this + " has already begun");
             }
             log = logId;
-            open = new Range(from, from, 0);
+            ranges.set(0, new Range(from, 0));
             return this;
         }
     }
@@ -67,20 +92,58 @@ public final class Read {
         }
     }
 
+    /**
+     * The values that are recorded from now on come from a learner that had delivered this instance before it was asked
+     * for them. So they must not be those of an erasure up to that instance.
+     *
+     * @param instance 0 if nothing is known, as at the beginning of a read
+     */
+    public void servedAfter(long instance) {
+        synchronized (clock) {
+            requireBegun();
+            if (open().delivered != instance) {
+                ranges.add(new Range(next(), instance));
+            }
+        }
+    }
+
     /** The reader was given the value with this id. */
     public void returned(Place place, String id) {
         synchronized (clock) {
-            requireBegun();
-            if (place.isBefore(open.next)) {
-                answers.broken.add(Promise.COMPLETE_READ, "%s returns '%s' at %s after it has reached %s", this, id,
-                        place, open.next);
-            } else if (answers.returned(this, place, id, clock.tick())) {
-                open = new Range(open.from, place.plus(1), open.count + 1);
-                if (open.count == RANGE_VALUES_MAX) {
-                    ranges.add(open);
-                    open = new Range(open.next, open.next, 0);
-                }
+            if (isInOrder(place, "'" + id + "'")) {
+                take(answers.returned(this, place, id, clock.tick()), false);
             }
+        }
+    }
+
+    /** The reader was told that the value at a place is erased, and was given neither bytes nor headers. */
+    public void returnedErased(Place place, List<String> streams) {
+        synchronized (clock) {
+            if (isInOrder(place, "an erased value")) {
+                take(answers.returnedErased(this, place, streams, clock.tick()), true);
+            }
+        }
+    }
+
+    private boolean isInOrder(Place place, String value) {
+        requireBegun();
+        if (place.isBefore(next())) {
+            answers.broken.add(Promise.COMPLETE_READ, "%s returns %s at %s after it has reached %s", this, value, place,
+                    next());
+            return false;
+        }
+        return true;
+    }
+
+    private void take(@Nullable Place place, boolean isErased) {
+        if (place == null) {
+            return;
+        }
+        Range open = open();
+        (isErased ? open.erased : open.whole).add(place);
+        open.extend(place.plus(1), clock.tick());
+        if (open.count() == RANGE_VALUES_MAX) {
+            ranges.add(new Range(open.next, open.delivered));
         }
     }
 
@@ -88,8 +151,8 @@ public final class Read {
     public void reached(Place next) {
         synchronized (clock) {
             requireBegun();
-            if (open.next.isBefore(next)) {
-                open = new Range(open.from, next, open.count);
+            if (next().isBefore(next)) {
+                open().extend(next, clock.tick());
             }
         }
     }
@@ -103,13 +166,15 @@ public final class Read {
     }
 
     List<Range> ranges() {
-        List<Range> all = new ArrayList<>(ranges);
-        all.add(open);
-        return all;
+        return ranges;
+    }
+
+    private Range open() {
+        return ranges.getLast();
     }
 
     Place next() {
-        return open.next;
+        return open().next;
     }
 
     private void requireBegun() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ final class Reconstruction {
     private final Map<Log, NavigableMap<Place, Place>> covered = new HashMap<>();
     /** For each log, the acknowledgements without an index whose values no reader has returned. */
     private final Map<Log, List<WriteCall>> unplaced = new HashMap<>();
+    /** For entries that are known only as erased, the write whose vague acknowledgement each of them explains. */
+    private final Map<Submitted, Submitted> explained = new HashMap<>();
 
     Reconstruction(Logs logs, Answers answers, Violations violations) {
         this.logs = logs;
@@ -33,10 +36,19 @@ final class Reconstruction {
             }
         });
         answers.reads.stream().filter(read -> read.selection.equals(Selection.ALL)).forEach(this::cover);
+        // An erased value tells no name. So exact acknowledgements name it first, and vague ones get what is left.
+        List<Runnable> vague = new ArrayList<>();
         for (Submitted submitted : answers.writes) {
             submitted.calls.stream().filter(call -> call.answer == WriteCall.Answer.ACKNOWLEDGED)
-                    .forEach(call -> addAcknowledged(submitted, call));
+                    .forEach(call -> addAcknowledged(submitted, call, vague));
         }
+        answers.erased.forEach((id, values) -> {
+            Log log = named(id, "a reader");
+            if (log != null) {
+                values.values().forEach(erased -> addErased(log, erased));
+            }
+        });
+        vague.forEach(Runnable::run);
     }
 
     /** Returns the known entries of a log in order, including the inherited ones. */
@@ -88,12 +100,25 @@ final class Reconstruction {
         }
     }
 
+    private void addErased(Log log, Answers.Erased erased) {
+        NavigableMap<Place, Entry> entries = decidedIn(log.owner(erased.place()));
+        Entry there = entries.get(erased.place());
+        if (there != null && !erased.hasStreams(there.streams())) {
+            violations.add(Promise.ERASURE, "%s is told of an erased value of the streams %s, where %s was told %s",
+                    erased.witness(), erased.streams(), there.witness(), there);
+            return;
+        }
+        Submitted.Member member = there != null ? there.member()
+                : new Submitted.Member(Submitted.nameless(erased.place(), erased.streams()), 0);
+        Answers.merge(entries, new Entry(erased.place(), member, erased.known(), erased.witness(), true), violations);
+    }
+
     private void cover(Read read) {
         Log log = logs.find(read.log);
         if (log == null) {
             return;
         }
-        for (Log.Part part : log.parts(read.ranges().getFirst().from(), read.next())) {
+        for (Log.Part part : log.parts(read.ranges().getFirst().from, read.next())) {
             NavigableMap<Place, Place> ranges = coveredIn(part.owner());
             Map.Entry<Place, Place> before = ranges.floorEntry(part.from());
             Place from = before == null || before.getValue().isBefore(part.from()) ? part.from() : before.getKey();
@@ -104,7 +129,7 @@ final class Reconstruction {
         }
     }
 
-    private void addAcknowledged(Submitted submitted, WriteCall call) {
+    private void addAcknowledged(Submitted submitted, WriteCall call, List<Runnable> vague) {
         List<Log> owners;
         if (call.log == null) {
             owners = logs.during(call.began, call.answered).stream().map(log -> log.owner(call.place)).distinct()
@@ -120,7 +145,7 @@ final class Reconstruction {
         if (owners.size() == 1 && call.place.index() >= 0) {
             add(owners.getFirst(), new Entry(call.place, first, call.answered, call.caller, false));
         } else {
-            addVague(first, call, owners);
+            vague.add(() -> addVague(first, call, owners));
         }
     }
 
@@ -138,6 +163,15 @@ final class Reconstruction {
                     add(owner, new Entry(found.place(), first, call.answered, call.caller, false));
                 }
                 return;
+            }
+        }
+        for (Log owner : owners) {
+            for (Entry entry : decidedIn(owner).subMap(from, next).values()) {
+                if (entry.isNameless() && Set.copyOf(entry.streams()).equals(Set.copyOf(first.value().streams()))
+                        && explained.computeIfAbsent(entry.submitted(), _ -> first.submitted())
+                                .equals(first.submitted())) {
+                    return;
+                }
             }
         }
         if (owners.size() == 1) {

@@ -21,9 +21,18 @@ final class Submitted {
         this.write = write;
     }
 
+    /** Returns a stand-in for the unknown write of an erased value. It has no calls, and may have begun at any time. */
+    static Submitted nameless(Place place, List<String> streams) {
+        return new Submitted(Write.of(new Write.Value("erased " + place, streams, null)));
+    }
+
+    boolean isNameless() {
+        return calls.isEmpty();
+    }
+
     /** Returns the tick of the first attempt. */
     long began() {
-        return calls.getFirst().began;
+        return isNameless() ? 0 : calls.getFirst().began;
     }
 
     /** Returns how often the write may be in one log. All attempts under a key that is remembered count as one. */

@@ -22,7 +22,7 @@ final class WriteJudge {
     static void judge(Content content, Logs logs, Violations violations) {
         WriteJudge judge = new WriteJudge(content, logs, violations);
         for (Entry entry : content.entries()) {
-            if (entry.member().index() == 0) {
+            if (entry.member().index() == 0 && !entry.isNameless()) {
                 judge.checkCopies(entry);
                 judge.checkKey(entry);
                 judge.checkRealTime(entry);
