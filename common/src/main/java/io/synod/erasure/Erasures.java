@@ -57,7 +57,7 @@ public final class Erasures {
 
     /** Returns an instance as readers get it: with its delivered values erased, as far as these erasures reach. */
     public Delivered mask(Delivered delivered) {
-        Delivered masked = ends.isEmpty() ? null : rewrite(delivered, unused -> {}, unused -> false);
+        Delivered masked = ends.isEmpty() ? null : rewrite(delivered, unused -> {}, null);
         return masked == null ? delivered : masked;
     }
 
@@ -85,11 +85,13 @@ public final class Erasures {
      *
      * @param staysBuffered takes each value that stays, belongs to a stream that is being erased, and had waited for
      *     its turn. It is called before {@code erasesOther}
-     * @param erasesOther says whether to erase a copy in the batch that this instance does not deliver directly
+     * @param erasesOther says whether to erase a copy in the batch that this instance does not deliver directly;
+     *     null if all those copies stay
      * @return null if nothing changes
      */
     @Nullable
-    Delivered rewrite(Delivered delivered, Consumer<LabeledCopy> staysBuffered, Predicate<LabeledCopy> erasesOther) {
+    Delivered rewrite(Delivered delivered, Consumer<LabeledCopy> staysBuffered,
+            @Nullable Predicate<LabeledCopy> erasesOther) {
         Bytes batch = delivered.batch();
         Set<Integer> erasedAt = new HashSet<>();
         Set<Integer> keptAt = new HashSet<>();
@@ -114,9 +116,9 @@ public final class Erasures {
             }
             runs.add(body == null ? run : run.withBody(Bytes.wrap(body)));
         }
-        Bytes rewritten = RewrittenBatch.erase(batch, copy -> {
+        Bytes rewritten = erasedAt.isEmpty() && erasesOther == null ? null : RewrittenBatch.erase(batch, copy -> {
             int at = copy.value().whole().offsetIn(batch);
-            return erasedAt.contains(at) || !keptAt.contains(at) && erasesOther.test(copy);
+            return erasedAt.contains(at) || !keptAt.contains(at) && erasesOther != null && erasesOther.test(copy);
         });
         Delivered erased = new Delivered(delivered.instance(), batch, runs);
         if (rewritten != null) {

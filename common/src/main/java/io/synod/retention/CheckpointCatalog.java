@@ -61,6 +61,11 @@ public final class CheckpointCatalog<C> {
         return entries.stream().filter(entry -> isValid(entry, log)).toList();
     }
 
+    /** Returns all checkpoints that the store has, also those that are not valid in the present log. */
+    public List<Entry<C>> ofAllLogs() {
+        return List.copyOf(entries);
+    }
+
     /** Returns the checkpoints of a name that are valid in a log, the oldest first. */
     public List<Entry<C>> all(LogId log, String name) {
         return entries.stream().filter(entry -> entry.name.equals(name) && isValid(entry, log)).toList();

@@ -39,6 +39,8 @@ import org.rocksdb.WriteOptions;
  * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>the index of the
  *     stream's last value there, and the instance's time. Version 0.3.0 writes nothing here, and reads only the
  *     key</td></tr>
+ * <tr><td>{@code u}, and the rest as after {@code e}</td><td>nothing. The instance has a copy of a value of the stream,
+ *     and does not deliver that copy</td></tr>
  * <tr><td>{@code t}, an instance</td><td>how many values and bytes the indexed log has before it</td></tr>
  * </table>
  *
@@ -50,6 +52,7 @@ final class IndexTable implements AutoCloseable {
     private static final byte SEGMENT = 's';
     private static final byte ENTRY = 'e';
     private static final byte TOTALS = 't';
+    private static final byte UNDELIVERED = 'u';
     private static final byte[] NOTHING = {};
     private static final int HEAD_BYTES = 1 + Long.BYTES;
     private static final long MEMTABLE_BYTES = 16L << 20;
@@ -92,8 +95,10 @@ final class IndexTable implements AutoCloseable {
      * @param first the first instance that is indexed
      * @param end the totals before the first instance that is not
      * @param entries how many entries the newest segment has
+     * @param copiesFrom the first instance whose undelivered copies are indexed. Version 0.3.0 indexes no such copies,
+     *     and leaves this number out
      */
-    record Progress(LogId log, long first, Totals end, long entries) {}
+    record Progress(LogId log, long first, Totals end, long entries, long copiesFrom) {}
 
     private final Cache cache = new LRUCache(CACHE_BYTES);
     private final Options options;
@@ -180,8 +185,10 @@ final class IndexTable implements AutoCloseable {
             return null;
         }
         ByteBuffer in = ByteBuffer.wrap(stored);
-        return new Progress(new LogId(in.getLong()), in.getLong(), new Totals(in.getLong(), in.getLong(), in.getLong()),
-                in.getLong());
+        LogId log = new LogId(in.getLong());
+        long first = in.getLong();
+        Totals end = new Totals(in.getLong(), in.getLong(), in.getLong());
+        return new Progress(log, first, end, in.getLong(), in.hasRemaining() ? in.getLong() : end.instance);
     }
 
     int segmentCount() {
@@ -204,6 +211,32 @@ final class IndexTable implements AutoCloseable {
                 ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(end.index()).putLong(end.millis()).array());
     }
 
+    /** Notes an instance that has a copy of a stream's value, and does not deliver that copy. */
+    void addUndelivered(Bytes name, long instance) throws RocksDBException {
+        batch.put(undelivered(entry(segments.last(), name, instance)), NOTHING);
+    }
+
+    /** Turns the key of an entry, or the start of such a key, into the key of an undelivered copy. */
+    private static byte[] undelivered(byte[] key) {
+        key[0] = UNDELIVERED;
+        return key;
+    }
+
+    /** Returns the last instance up to one that may deliver a value of a stream or have a copy; 0 if none does. */
+    long lastCopyUpTo(Bytes name, long instance) throws RocksDBException {
+        long last = Math.max(lastDamagedUpTo(instance), lastUpTo(new StreamFilter.Pattern(name, false), instance));
+        try (RocksIterator iterator = db.newIterator()) {
+            for (long segment : segments.headSet(instance, true).descendingSet()) {
+                iterator.seekForPrev(undelivered(entry(segment, name, instance)));
+                last = Math.max(last, instanceAt(iterator, undelivered(start(segment, name, 1).array())));
+                if (last >= segment) {
+                    break;
+                }
+            }
+        }
+        return last;
+    }
+
     /** Notes an instance that cannot be read. Every search stops there. */
     void addDamaged(long instance) throws RocksDBException {
         hasDamaged = true;
@@ -218,9 +251,9 @@ final class IndexTable implements AutoCloseable {
     /** Writes what was added. */
     void commit(Progress progress) throws RocksDBException {
         batch.put(PROGRESS,
-                ByteBuffer.allocate(6 * Long.BYTES).putLong(progress.log.value()).putLong(progress.first)
+                ByteBuffer.allocate(7 * Long.BYTES).putLong(progress.log.value()).putLong(progress.first)
                         .putLong(progress.end.instance)
-                        .putLong(progress.end.values).putLong(progress.end.bytes).putLong(progress.entries).array());
+                        .putLong(progress.end.values).putLong(progress.end.bytes).putLong(progress.entries).putLong(progress.copiesFrom).array());
         db.write(writing, batch);
         batch.clear();
     }
@@ -232,7 +265,7 @@ final class IndexTable implements AutoCloseable {
             return;
         }
         segments.headSet(kept).clear();
-        for (byte kind : new byte[] {SEGMENT, TOTALS, ENTRY}) {
+        for (byte kind : new byte[] {SEGMENT, TOTALS, ENTRY, UNDELIVERED}) {
             db.deleteRange(writing, key(kind, 0), key(kind, kept));
         }
         db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(key(ENTRY, 0), key(ENTRY, kept)), false);

@@ -7,6 +7,7 @@ import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.log.Selection;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.logging.Logger;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
@@ -41,6 +42,7 @@ public final class StreamIndex implements AutoCloseable {
 
     private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final Duration LIST_POLL = Duration.ofMillis(2);
+    private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int STEP_INSTANCES = 128;
     private static final long STEP_BYTES = 512 << 10;
@@ -133,7 +135,7 @@ public final class StreamIndex implements AutoCloseable {
         while (!closed && !isDamaged) {
             LogId present = log.logId();
             if (stored == null && present.isKnown() && log.last() > 0) {
-                stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0);
+                stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0, log.first());
             }
             if (stored != null && present.isKnown()
                     && (!stored.log().equals(present) || stored.end().instance() < log.first()
@@ -184,7 +186,7 @@ public final class StreamIndex implements AutoCloseable {
             opened.add(end);
             marked = end;
         }
-        IndexTable.Progress next = new IndexTable.Progress(from.log(), from.first(), end, entries);
+        IndexTable.Progress next = new IndexTable.Progress(from.log(), from.first(), end, entries, from.copiesFrom());
         opened.commit(next);
         opened.dropBefore(log.first());
         return next;
@@ -202,6 +204,9 @@ public final class StreamIndex implements AutoCloseable {
         Collection<StreamEnd> streams = StreamEnd.allIn(delivered).values();
         for (StreamEnd stream : streams) {
             opened.add(stream);
+        }
+        for (Bytes stream : StreamCopies.undeliveredIn(delivered)) {
+            opened.addUndelivered(stream, delivered.instance());
         }
         return streams.size();
     }
@@ -269,6 +274,43 @@ public final class StreamIndex implements AutoCloseable {
                 return list;
             }
         }
+    }
+
+    /**
+     * Returns the instances up to one that an erasure of some streams must look at. The call waits for the index while
+     * the index makes progress. Without an index, those are all instances.
+     */
+    public StreamCopies copiesOf(Collection<Bytes> streams, long last) throws InterruptedException {
+        if (streams.isEmpty() || awaitCopies(last)) {
+            return new StreamCopies(streams, last, (stream, instance) -> ask(instance, instance,
+                    (opened, indexed) -> instance < indexed.copiesFrom()
+                            ? instance
+                            : Math.max(indexed.copiesFrom() - 1, opened.lastCopyUpTo(stream, instance))));
+        }
+        return new StreamCopies(List.of(Bytes.EMPTY), last, (any, instance) -> instance);
+    }
+
+    /** Returns whether the index has the copies in all retained instances up to one. */
+    private boolean awaitCopies(long last) throws InterruptedException {
+        start();
+        long reached = 0;
+        long endNanos = System.nanoTime() + STANDSTILL_NANOS;
+        while (directory != null && !closed && log.first() <= last && System.nanoTime() - endNanos < 0) {
+            IndexTable.Progress indexed = progress;
+            if (indexed != null && !isDamaged) {
+                if (indexed.copiesFrom() > log.first()) {
+                    // Making the index again reads the log once. Otherwise every erasure would read it.
+                    isDamaged = true;
+                } else if (indexed.end().instance() > last) {
+                    return true;
+                } else if (indexed.end().instance() != reached) {
+                    reached = indexed.end().instance();
+                    endNanos = System.nanoTime() + STANDSTILL_NANOS;
+                }
+            }
+            Thread.sleep(LIST_POLL);
+        }
+        return false;
     }
 
     /** Returns the last instance that is indexed; 0 if none is. */

@@ -1,5 +1,6 @@
 package io.synod.learner.log;
 
+import io.synod.erasure.Erasures;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.Run;
@@ -64,6 +65,7 @@ public final class DeliveredLog {
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final ConcurrentLinkedQueue<Thread> waiting = new ConcurrentLinkedQueue<>();
+    private final UnfinishedErasures erasures;
     private final LogTimes times = new LogTimes(this);
 
     private volatile LogId logId = LogId.UNKNOWN;
@@ -96,6 +98,7 @@ public final class DeliveredLog {
         this.bytesMax = bytesMax;
         this.store = store;
         this.checkpoints = checkpoints;
+        this.erasures = new UnfinishedErasures(store.unfinishedErasures());
         this.last = store.stored();
         this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
     }
@@ -107,7 +110,7 @@ public final class DeliveredLog {
 
     /** Returns what selects the values of a filter for one reader; null selects all. */
     public Selection select(@Nullable StreamFilter filter) {
-        return filter == null ? Selection.ALL : selections.apply(filter);
+        return filter == null ? Selection.ALL : new WithoutErased(selections.apply(filter));
     }
 
     /** Returns what finds times in this log. */
@@ -128,14 +131,47 @@ public final class DeliveredLog {
         if (last == 0) {
             beginAt(instance);
         }
+        if (!LogEntry.Erasure.allIn(delivered.batch()).isEmpty()) {
+            beginErasure(instance, Bytes.wrap(delivered.batch().toByteArray()));
+        }
         window.append(delivered, store.stored());
         store.append(window, logId);
         last = instance;
         wakeOne();
     }
 
-    /** Continues after a peer's snapshot and drops all earlier instances. Only the loop's thread calls it. */
-    public void restore(LearnerSnapshot snapshot) {
+    private void beginErasure(long instance, Bytes batch) {
+        store.beginErasure(instance, batch);
+        erasures.begin(instance, batch);
+    }
+
+    /** Returns the erasures whose values are only hidden from readers so far. */
+    public UnfinishedErasures erasures() {
+        return erasures;
+    }
+
+    /** Returns the instance up to which all erasures have been carried out in the store and in memory. */
+    public long erasedThrough() {
+        // An erasure begins before its instance counts as delivered, so the last instance must be read first.
+        long delivered = last;
+        return Math.min(delivered, erasures.first() - 1);
+    }
+
+    /** Replaces a stored instance with its rewritten form, if it is in memory. Only the loop's thread calls it. */
+    public void replaceInMemory(Delivered rewritten) {
+        window.replace(rewritten);
+    }
+
+    /**
+     * Continues after a peer's snapshot and drops all earlier instances. Only the loop's thread calls it.
+     *
+     * @param lastErasure the log's last instance with an erasure; 0 if there is none
+     */
+    public void restore(LearnerSnapshot snapshot, long lastErasure) {
+        if (lastErasure > last) {
+            // The dropped instances stay in the store's files, and may have values that the skipped log erases.
+            beginErasure(snapshot.instance(), Bytes.EMPTY);
+        }
         floor = snapshot.instance() + 1;
         store.restore(snapshot);
         beginAt(snapshot.instance() + 1);
@@ -315,8 +351,19 @@ public final class DeliveredLog {
         }
     }
 
-    /** Returns an instance that is retained; null otherwise. */
+    /** Returns an instance that is retained, without the values that are being erased; null otherwise. */
     private @Nullable Delivered find(long instance) {
+        Erasures mask = erasures.mask();
+        Delivered stored = unmasked(instance);
+        return stored == null ? null : mask.mask(stored);
+    }
+
+    /**
+     * Returns an instance as it is stored; null if it is not retained. No reader may get the result (rule E2).
+     *
+     * @throws RecordDamagedException if it is retained and cannot be read
+     */
+    public @Nullable Delivered unmasked(long instance) {
         if (instance > last || instance < floor) {
             return null;
         }

@@ -2,6 +2,7 @@ package io.synod.learner.peer;
 
 import io.synod.catchup.PeerOffers;
 import io.synod.cluster.RetentionLimits;
+import io.synod.learner.BufferedValues;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
@@ -20,6 +21,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -148,7 +151,19 @@ public final class PeerServer {
 
     /** Lists the instances of the {@linkplain PeerOffers#snapshots snapshots} at which another learner may begin. */
     public void snapshots(PeerExchange exchange) throws IOException {
-        list(offers().snapshots(store.snapshots()).stream().map(String::valueOf), exchange);
+        List<Long> stored = store.snapshots();
+        List<String> offered = new ArrayList<>();
+        for (long instance : offers().snapshots(stored)) {
+            if (stored.contains(instance) || isWhole(find(instance))) {
+                offered.add(Long.toString(instance));
+            }
+        }
+        list(offered.stream(), exchange);
+    }
+
+    /** The state of a checkpoint may lack the bytes of values that are delivered later (rule E3). */
+    private static boolean isWhole(@Nullable LearnerSnapshot ofCheckpoint) {
+        return ofCheckpoint != null && !BufferedValues.areErasedIn(ofCheckpoint);
     }
 
     /** Lists the {@linkplain PeerOffers#checkpoints checkpoints} that another learner may take. */
@@ -228,7 +243,7 @@ public final class PeerServer {
     private @Nullable LearnerSnapshot find(long instance) throws IOException {
         CheckpointStore stored = checkpoints.store();
         Checkpoint checkpoint = stored == null ? null : stored.atOrBelow(instance);
-        if (stored != null && checkpoint != null && checkpoint.instance() == instance) {
+        if (stored != null && checkpoint != null && checkpoint.instance() == instance && !store.snapshots().contains(instance)) {
             return stored.state(checkpoint);
         }
         try {

@@ -1,5 +1,6 @@
 package io.synod.learner.storage;
 
+import io.synod.learner.BufferedValues;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.CheckpointRefusedException.Reason;
 import io.synod.logging.Logger;
@@ -23,7 +24,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -59,6 +63,11 @@ public final class CheckpointStore {
     /** Numbers the files of checkpoints that are being written, apart from those of an earlier node in this process. */
     private final AtomicLong forming = new AtomicLong(System.nanoTime());
     private volatile CheckpointCatalog<Checkpoint> catalog;
+    private volatile BooleanSupplier allowsErasures = () -> false;
+
+    /** The checkpoints whose states are known to have no bytes of a stream's value. */
+    private final Set<Checkpoint> withoutValues = ConcurrentHashMap.newKeySet();
+
     private volatile LongSupplier delivered = () -> Long.MAX_VALUE;
 
     /**
@@ -102,6 +111,59 @@ public final class CheckpointStore {
         delivered = last;
     }
 
+    /**
+     * Tells the store whether the log is at a level that has erasures. From then on, the values of streams that wait
+     * for their turn are erased in the state of each new checkpoint (rule E3). A checkpoint needs only their places.
+     */
+    public void followLevel(BooleanSupplier hasErasures) {
+        allowsErasures = hasErasures;
+    }
+
+    /**
+     * Erases those values in the checkpoints that were stored with them. Only one thread at a time may call this.
+     *
+     * @throws IOException if a checkpoint cannot be rewritten
+     */
+    public void eraseBuffered() throws IOException {
+        List<Checkpoint> stored = catalog.ofAllLogs().stream().map(Entry::contents).toList();
+        withoutValues.retainAll(Set.copyOf(stored));
+        for (Checkpoint checkpoint : stored) {
+            try {
+                if (!withoutValues.contains(checkpoint)) {
+                    eraseBuffered(checkpoint);
+                    withoutValues.add(checkpoint);
+                }
+            } catch (NoSuchFileException e) {
+                logger.debug("The checkpoint {} was deleted during an erasure", checkpoint);
+            }
+        }
+    }
+
+    private void eraseBuffered(Checkpoint checkpoint) throws IOException {
+        LearnerSnapshot erased = BufferedValues.erase(state(checkpoint), any -> true);
+        if (erased == null) {
+            return;
+        }
+        Path file = directory.resolve("forming-" + forming.incrementAndGet());
+        try {
+            requireRoom(erased.length() + checkpoint.bytes());
+            // The application's bytes stay the same, so the checkpoint keeps its time and with it its entity tag.
+            var unused = CheckpointFiles.write(file, erased, checkpoint.timeMillis(), out -> {
+                writeTo(checkpoint, out);
+                return checkpoint.bytes();
+            });
+            synchronized (this) {
+                requireNoInterrupt();
+                Entry<Checkpoint> present = catalog.replacedBy(checkpoint.name(), checkpoint.instance());
+                if (present != null && present.contents().equals(checkpoint)) {
+                    StoreFiles.move(file, file(checkpoint.name(), checkpoint.instance()));
+                }
+            }
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
     private Path file(String name, long instance) {
         return directory.resolve(CheckpointFiles.fileName(name, instance));
     }
@@ -122,7 +184,8 @@ public final class CheckpointStore {
             PushbackInputStream in = new PushbackInputStream(application, ObjectLayout.START_BYTES);
             byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
             in.unread(start);
-            Checkpoint stored = write(file, name, state, in);
+            LearnerSnapshot erased = allowsErasures.getAsBoolean() ? BufferedValues.erase(state, any -> true) : null;
+            Checkpoint stored = write(file, name, erased == null ? state : erased, in);
             place(file, CheckpointFiles.entry(stored, start));
             return stored;
         } finally {

@@ -27,6 +27,13 @@ public record Checkpoints(@Nullable CheckpointStore store) {
         }
     }
 
+    /** Erases the values of streams that the checkpoints' states have ({@link CheckpointStore#eraseBuffered}). */
+    public void eraseBuffered() throws IOException {
+        if (store != null) {
+            store.eraseBuffered();
+        }
+    }
+
     /** The newest checkpoint of each name, the oldest first. */
     public List<Checkpoint> newestOfEach() {
         return store == null ? List.of() : store.newestOfEach();

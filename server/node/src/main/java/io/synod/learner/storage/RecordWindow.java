@@ -4,8 +4,12 @@ import io.synod.learner.Delivered;
 import io.synod.protocol.Bytes;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,15 @@ public final class RecordWindow {
     private final long bytesMax;
     private final Chunks supply;
     private final int chunkBytes;
-    private final DecodedInstances decoded = new DecodedInstances();
+
+    /** Is replaced whenever a record is, so that a late reader puts the former record into a cache that nobody uses. */
+    private volatile DecodedInstances decoded = new DecodedInstances();
+
+    /** The first bytes of each record that has grown by being replaced. Its other bytes fill its former place. */
+    private final NavigableMap<Long, Bytes> overhangs = new ConcurrentSkipListMap<>();
+
+    /** Is odd while a record is being replaced, and rises before and after. */
+    private final AtomicLong replacements = new AtomicLong();
     /** Set during an append, and for good by {@link #release}, which another thread than the writer may call. */
     private final AtomicBoolean busy = new AtomicBoolean();
 
@@ -118,6 +130,37 @@ public final class RecordWindow {
         busy.set(false);
     }
 
+    /**
+     * Overwrites the record of an instance whose values were erased, if the window has it. Only the thread that
+     * appends may call this, and only once the store no longer needs the record.
+     *
+     * @param rewritten has a record that is at least as long as the former record
+     */
+    public void replace(Delivered rewritten) {
+        long instance = rewritten.instance();
+        if (instance < kept || instance > last || !busy.compareAndSet(false, true)) {
+            return;
+        }
+        ByteBuffer record = ByteBuffer.allocate(LogRecords.length(rewritten));
+        LogRecords.head(rewritten).writeTo(record);
+        rewritten.batch().writeTo(record);
+        int overhang = record.capacity() - length(instance);
+        replacements.incrementAndGet();
+        VarHandle.storeStoreFence();
+        overhangs.put(instance, Bytes.wrap(Arrays.copyOf(record.array(), overhang)));
+        long offset = offsetOf(instance);
+        for (int done = overhang; done < record.capacity();) {
+            int at = (int) (offset % chunkBytes);
+            int count = Math.min(record.capacity() - done, chunkBytes - at);
+            Objects.requireNonNull(chunk(offset / chunkBytes)).put(at, record, done, count);
+            done += count;
+            offset += count;
+        }
+        replacements.incrementAndGet();
+        decoded = new DecodedInstances();
+        busy.set(false);
+    }
+
     /** Returns how many bytes the records from an instance on take with their offsets, once a record is appended. */
     private long bytesWith(int length, long from) {
         return endOffset + length - offsetOf(from) + (last + 2 - from) * Long.BYTES;
@@ -145,6 +188,9 @@ public final class RecordWindow {
             // A volatile write does not keep later plain writes behind it.
             VarHandle.storeStoreFence();
             giveBackBefore(offsetOf(instance) / chunkBytes);
+            if (!overhangs.isEmpty()) {
+                overhangs.headMap(instance).clear();
+            }
         }
     }
 
@@ -198,7 +244,8 @@ public final class RecordWindow {
         if (instance > last || instance < kept) {
             return null;
         }
-        Delivered cached = decoded.get(instance);
+        DecodedInstances cache = decoded;
+        Delivered cached = cache.get(instance);
         if (cached != null) {
             return cached;
         }
@@ -208,8 +255,7 @@ public final class RecordWindow {
         if (isGone(instance)) {
             return null;
         }
-        byte[] record = new byte[(int) (end - offset)];
-        copy(offset, ByteBuffer.wrap(record));
+        byte[] record = copyOf(instance, offset, (int) (end - offset));
         if (isGone(instance)) {
             return null;
         }
@@ -218,9 +264,25 @@ public final class RecordWindow {
         long newest = last;
         if (newest - instance < DecodedInstances.INSTANCES_MAX
                 && offsetOf(newest + 1) - end < DecodedInstances.BYTES_MAX) {
-            decoded.put(delivered, record.length);
+            cache.put(delivered, record.length);
         }
         return delivered;
+    }
+
+    /** Copies a record, and copies it again if any record was replaced meanwhile. */
+    private byte[] copyOf(long instance, long offset, int length) {
+        while (true) {
+            long before = replacements.get();
+            Bytes overhang = before == 0 ? Bytes.EMPTY : overhangs.getOrDefault(instance, Bytes.EMPTY);
+            byte[] record = new byte[overhang.length() + length];
+            overhang.copyTo(record, 0);
+            copy(offset, ByteBuffer.wrap(record).slice(overhang.length(), length));
+            VarHandle.acquireFence();
+            if (before % 2 == 0 && before == replacements.get()) {
+                return record;
+            }
+            Thread.onSpinWait();
+        }
     }
 
     /** Returns whether anything that this thread has read of an instance so far may have been overwritten. */

@@ -42,6 +42,9 @@ public final class Backups {
     public static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
 
     private static final Duration FLUSH_MAX = Duration.ofSeconds(10);
+    private static final Duration ERASURE_MAX = Duration.ofSeconds(20);
+    private static final Duration ERASURE_POLL = Duration.ofMillis(10);
+
     private static final Logger logger = Logger.of(Backups.class);
 
     /**
@@ -157,6 +160,7 @@ public final class Backups {
             throw ProblemException.conflict(ProblemType.DAMAGED,
                     "what this learner stored is damaged or may be wrong: take the copy of another learner");
         }
+        awaitErasures();
         try {
             return describe(name, link(name, durable));
         } catch (IOException e) {
@@ -166,8 +170,26 @@ public final class Backups {
         }
     }
 
+    /** A backup that begins after an erasure must not have the erased values (rule E3). */
+    private void awaitErasures() throws InterruptedException {
+        long last = log.last();
+        long endNanos = System.nanoTime() + ERASURE_MAX.toNanos();
+        while (log.erasedThrough() < last) {
+            if (System.nanoTime() - endNanos > 0) {
+                throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is still carrying out an"
+                        + " erasure, and a copy would have the erased values: ask again later");
+            }
+            Thread.sleep(ERASURE_POLL);
+        }
+    }
+
+    /** See {@link BackupCopies#dropFromBefore}. */
+    long dropCopiesFromBefore(long erasure) throws IOException {
+        return copies.dropFromBefore(erasure);
+    }
+
     private synchronized Taken link(String name, DurableLearnerStore durable) throws IOException {
-        Path directory = copies.begin(name);
+        Path directory = copies.begin(name, log::erasedThrough);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
         checkpoints.linkForBackup(Files.createDirectory(directory.resolve(CheckpointStore.DIRECTORY)), log.first());
         long stored = durable.stored();

@@ -80,7 +80,7 @@ final class LearnerOutputs implements OutputSink {
             }
             case LearnerRestored restored -> {
                 delivered.nameLog(learner.logId());
-                delivered.restore(restored.snapshot());
+                delivered.restore(restored.snapshot(), learner.logState().lastErasure());
                 if (fetcher != null) {
                     fetcher.skipped();
                 }

@@ -48,6 +48,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.problem.ProblemType;
 import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
+import io.synod.protocol.Levels;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Retention;
@@ -90,6 +91,7 @@ public final class LearnerPart implements RolePart {
     private final LogSummaries summaries;
     private final Trims trims;
     private final Backups backups;
+    private final Eraser eraser;
     private final PeerServer peerServer;
     private final CheckpointCalls checkpointCalls;
     private final LogStates states;
@@ -122,6 +124,9 @@ public final class LearnerPart implements RolePart {
         if (fetcher != null) {
             role.checkpointsSettled(0);
         }
+        if (checkpoints.store() != null) {
+            checkpoints.store().followLevel(() -> core.node().memberships().newest().level() >= Levels.BOUND);
+        }
         this.objects = new ObjectKeeper(log, store, checkpoints, fetcher, description.buffers());
         store.attach(new LearnerStoreReports(role, loop, checkpoints, objects, core.identity().secureRandom()));
         this.readPoints = new ReadPoints(role, loop, log);
@@ -145,6 +150,7 @@ public final class LearnerPart implements RolePart {
                 () -> core.node().memberships().newest().layout().learners(), excludeAfter);
         this.backups = new Backups(description.cluster().name(), description.id(), description.learnerDirectory(), log,
                 store, checkpoints);
+        this.eraser = new Eraser(role, loop, log, store, checkpoints, index, backups);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, seals, membership, () -> retentionToPassOn(core));
@@ -372,6 +378,7 @@ public final class LearnerPart implements RolePart {
     public void start() {
         diskWatch.start();
         index.resume();
+        eraser.start();
         catchUp.start();
         if (fetcher != null) {
             fetcher.start();
@@ -391,6 +398,7 @@ public final class LearnerPart implements RolePart {
         if (retentionFetcher != null) {
             retentionFetcher.stop();
         }
+        eraser.close();
         checkpointCalls.close();
         objects.close();
         index.close();

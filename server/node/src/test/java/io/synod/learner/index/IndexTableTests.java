@@ -55,7 +55,7 @@ class IndexTableTests {
                     expected.add(instance);
                 }
             }
-            table.commit(new IndexTable.Progress(new LogId(7), 1, new IndexTable.Totals(END, 0, 0), 0));
+            table.commit(new IndexTable.Progress(new LogId(7), 1, new IndexTable.Totals(END, 0, 0), 0, 1));
         }
 
         StreamFilter filter = StreamFilter.of(List.of(names.split(",", -1)));

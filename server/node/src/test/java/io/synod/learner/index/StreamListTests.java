@@ -174,7 +174,7 @@ class StreamListTests {
             for (byte[] bytes : List.of(new byte[] {'a', -1}, new byte[] {'a', 0}, new byte[] {'a', '*'})) {
                 table.add(new StreamEnd(Bytes.wrap(bytes), 1_000, 0, 0));
             }
-            table.commit(new IndexTable.Progress(LOG, 1, new IndexTable.Totals(1_002, 0, 0), 0));
+            table.commit(new IndexTable.Progress(LOG, 1, new IndexTable.Totals(1_002, 0, 0), 0, 1_002));
             assertLists((range, limit) -> new IndexedNames(table, log, 1_000).list(range, limit), 1, "", 7);
         }
     }

@@ -97,7 +97,7 @@ class DeliveredLogTests {
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0)));
         DeliveredLog log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE);
         log.append(Deliveries.of(1, 1, "a"));
-        log.restore(new LearnerSnapshot(50, LogId.UNKNOWN, Bytes.EMPTY));
+        log.restore(new LearnerSnapshot(50, LogId.UNKNOWN, Bytes.EMPTY), 0);
         assertThat(log.first()).isEqualTo(51);
         assertThatThrownBy(() -> log.get(1)).isInstanceOf(PositionGoneException.class);
         assertThatThrownBy(() -> log.get(2)).isInstanceOf(PositionGoneException.class);

@@ -23,8 +23,8 @@ class BackupCopiesTests {
     @Test
     void aCopyOutlivesTheBeginningAndTheEndOfAnother() throws IOException {
         BackupCopies copies = open();
-        Path file = Files.writeString(copies.begin("a").resolve("file"), "of a");
-        Path other = copies.begin("b");
+        Path file = Files.writeString(copies.begin("a", () -> 0).resolve("file"), "of a");
+        Path other = copies.begin("b", () -> 0);
         copies.drop("b");
         assertThat(file).hasContent("of a");
         assertThat(other).doesNotExist();
@@ -34,11 +34,11 @@ class BackupCopiesTests {
     @Test
     void aCopyThatNobodyUsesGoesWhenALaterOneBegins() throws IOException {
         BackupCopies copies = open();
-        Path slow = copies.begin("slow");
-        Path killed = copies.begin("killed");
+        Path slow = copies.begin("slow", () -> 0);
+        Path killed = copies.begin("killed", () -> 0);
         nanos.addAndGet(BackupCopies.UNUSED_MAX.toNanos() + 1);
         assertThat(copies.use("slow")).isEqualTo(slow);
-        copies.begin("later");
+        copies.begin("later", () -> 0);
         assertThat(killed).doesNotExist();
         assertThat(slow).exists();
     }
@@ -47,10 +47,10 @@ class BackupCopiesTests {
     void ofTooManyCopiesTheLeastRecentlyUsedGoes() throws IOException {
         BackupCopies copies = open();
         for (int i = 0; i < BackupCopies.COPIES_MAX; i++) {
-            copies.begin("c" + i);
+            copies.begin("c" + i, () -> 0);
         }
         assertThat(copies.use("c0")).exists();
-        copies.begin("one-more");
+        copies.begin("one-more", () -> 0);
         assertThat(copies.use("c1")).isNull();
         assertThat(copies.use("c0")).exists();
         assertThat(copies.use("c2")).exists();
@@ -60,18 +60,18 @@ class BackupCopiesTests {
     void aLockedCopyNeitherGoesForAnotherNorHoldsItUp() throws Exception {
         BackupCopies copies = open();
         copies.lock("read");
-        Path read = copies.begin("read");
+        Path read = copies.begin("read", () -> 0);
         nanos.addAndGet(BackupCopies.UNUSED_MAX.toNanos() + 1);
         copies.lock("other");
-        copies.begin("other");
+        copies.begin("other", () -> 0);
         copies.unlock("read");
-        copies.begin("later");
+        copies.begin("later", () -> 0);
         assertThat(read).exists();
     }
 
     @Test
     void aStartDeletesTheCopiesOfAnEarlierProcess() throws IOException {
-        Path left = open().begin("left");
+        Path left = open().begin("left", () -> 0);
         assertThat(open().use("left")).isNull();
         assertThat(left).doesNotExist();
     }

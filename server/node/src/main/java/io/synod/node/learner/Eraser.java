@@ -1,0 +1,254 @@
+package io.synod.node.learner;
+
+import io.synod.erasure.ErasurePass;
+import io.synod.erasure.Erasures;
+import io.synod.learner.BufferedValues;
+import io.synod.learner.Delivered;
+import io.synod.learner.Learner;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.index.StreamCopies;
+import io.synod.learner.index.StreamIndex;
+import io.synod.learner.log.DeliveredLog;
+import io.synod.learner.log.UnfinishedErasures;
+import io.synod.learner.storage.Checkpoints;
+import io.synod.learner.storage.LearnerStore;
+import io.synod.logging.Logger;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.Threads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs an {@link ErasurePass} over a learner's memory and files while erasures are unfinished (rules E3 and E6). Its
+ * thread starts with an erasure, and ends when nothing is left to do. Thread-safe.
+ */
+final class Eraser implements AutoCloseable {
+
+    private static final Logger logger = Logger.of(Eraser.class);
+
+    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    /** The erasures of at least this time share a pass, since each pass ends with a purge of the store's files. */
+    private static final Duration REST_MIN = Duration.ofMillis(200);
+
+    private static final Duration REST_MAX = Duration.ofSeconds(10);
+
+    /** The loop copies this many bytes into its window in about a millisecond. */
+    private static final long GROUP_BYTES = 4 << 20;
+
+    /** The last delivered instance, and the values that wait for their turn there. */
+    private record Horizon(long instance, List<LogEntry.Values> buffered) {}
+
+    private final Learner learner;
+    private final EventLoop loop;
+    private final DeliveredLog log;
+    private final UnfinishedErasures unfinished;
+    private final LearnerStore store;
+    private final Checkpoints checkpoints;
+    private final StreamIndex index;
+    private final Backups backups;
+
+    private @Nullable Thread thread;
+    private boolean isRunning;
+
+    // Only the eraser's thread uses the following fields.
+
+    /** The snapshots that are known to have no value of any stream, as nearly all have none. They are not read again. */
+    private final Set<Long> withoutValues = new HashSet<>();
+
+    /** The instance of the last erasure that a pass of this process has finished. */
+    private long lastErased;
+
+    private boolean isFailureTold;
+
+    /** The loop must not run yet. */
+    Eraser(Learner learner, EventLoop loop, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
+            StreamIndex index, Backups backups) {
+        this.learner = learner;
+        this.loop = loop;
+        this.log = log;
+        this.unfinished = log.erasures();
+        this.store = store;
+        this.checkpoints = checkpoints;
+        this.index = index;
+        this.backups = backups;
+        learner.erased(log.erasedThrough());
+    }
+
+    /** Goes on with the erasures that an earlier process has left, and with all later ones. */
+    synchronized void start() {
+        isRunning = true;
+        unfinished.whenBegun(this::wake);
+        wake();
+    }
+
+    private synchronized void wake() {
+        if (isRunning && thread == null && hasWork()) {
+            thread = Thread.ofPlatform().name("paxos-eraser").daemon().start(this::run);
+        }
+    }
+
+    private boolean hasWork() {
+        return unfinished.first() != Long.MAX_VALUE;
+    }
+
+    private synchronized boolean goesOn(boolean isDone) {
+        if (isDone && !hasWork()) {
+            thread = null;
+        }
+        return isRunning && thread != null;
+    }
+
+    private synchronized boolean isRunning() {
+        return isRunning;
+    }
+
+    private void run() {
+        try {
+            for (boolean isDone = false; goesOn(isDone);) {
+                long begunNanos = System.nanoTime();
+                isDone = step();
+                // Frequent erasures take at most half of a processor, unless one pass takes very long.
+                long tookNanos = System.nanoTime() - begunNanos;
+                TimeUnit.NANOSECONDS.sleep(isFailureTold
+                        ? Math.max(tookNanos, RETRY.toNanos())
+                        : Math.clamp(tookNanos, REST_MIN.toNanos(), REST_MAX.toNanos()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns whether the learner has been told that the erasures of all passes so far are finished here. */
+    private boolean step() throws InterruptedException {
+        try {
+            if (hasWork()) {
+                pass();
+            }
+            // The copy for a running backup keeps the files from before the erasure.
+            long through = Math.min(log.erasedThrough(), backups.dropCopiesFromBefore(lastErased));
+            onLoop(() -> learner.erased(through));
+            isFailureTold = false;
+            return through >= lastErased;
+        } catch (IOException | RuntimeException e) {
+            if (!isFailureTold && isRunning()) {
+                logger.error("An erasure is not finished here. No reader gets its values, and the learner tries"
+                        + " again: {}", e.toString());
+            }
+            isFailureTold = true;
+            return false;
+        }
+    }
+
+    private void pass() throws IOException, InterruptedException {
+        Horizon horizon = loop.call((now, effects) -> new Horizon(learner.logState().position(),
+                learner.logState().bufferedValues()), LOOP_NANOS_MAX);
+        long last = horizon.instance();
+        while (Math.min(store.stored(), log.last()) < last) {
+            if (store.failure() != null) {
+                throw new IOException("the store has failed: " + store.failure());
+            }
+            Thread.sleep(POLL);
+        }
+        Erasures erasures = unfinished.upTo(last);
+        ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());
+        long rewritten = rewriteInstances(pass, index.copiesOf(erasures.streams(), last));
+        rewriteSnapshots(pass, last);
+        checkpoints.eraseBuffered();
+        store.purge(last);
+        lastErased = Math.max(lastErased, unfinished.lastUpTo(last));
+        onLoop(() -> unfinished.finish(last));
+        logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", lastErased,
+                rewritten);
+    }
+
+    private long rewriteInstances(ErasurePass pass, StreamCopies copies) throws IOException, InterruptedException {
+        List<Delivered> group = new ArrayList<>();
+        long bytes = 0;
+        long count = 0;
+        for (long instance = copies.previous(); instance >= log.first(); instance = copies.previous()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            Delivered stored = log.unmasked(instance);
+            if (stored == null && instance >= log.first()) {
+                throw new IOException("instance " + instance + " cannot be read, since the store is closed");
+            }
+            Delivered erased = stored == null ? null : pass.visit(stored);
+            if (erased != null) {
+                group.add(erased);
+                bytes += erased.batch().length();
+                count++;
+            }
+            if (bytes >= GROUP_BYTES) {
+                replace(List.copyOf(group));
+                group.clear();
+                bytes = 0;
+            }
+        }
+        replace(group);
+        return count;
+    }
+
+    private void replace(List<Delivered> instances) throws IOException, InterruptedException {
+        if (!instances.isEmpty()) {
+            store.rewrite(instances);
+            onLoop(() -> instances.forEach(log::replaceInMemory));
+        }
+    }
+
+    private void rewriteSnapshots(ErasurePass pass, long last) throws IOException, InterruptedException {
+        List<Long> kept = store.snapshots();
+        withoutValues.retainAll(kept);
+        for (long instance : kept) {
+            LearnerSnapshot snapshot =
+                    instance > last || withoutValues.contains(instance) ? null : store.snapshotAtOrBelow(instance);
+            if (snapshot != null && snapshot.instance() == instance) {
+                rewrite(pass, snapshot);
+            }
+        }
+    }
+
+    private void rewrite(ErasurePass pass, LearnerSnapshot snapshot) throws IOException, InterruptedException {
+        LearnerSnapshot erased = pass.visit(snapshot);
+        if (erased == null) {
+            if (BufferedValues.erase(snapshot, any -> true) == null) {
+                withoutValues.add(snapshot.instance());
+            }
+        } else if (snapshot.instance() + 1 < log.first()) {
+            // Without the instances after the snapshot, the pass cannot tell which of its values are needed.
+            store.dropSnapshot(snapshot.instance());
+        } else {
+            store.rewrite(erased);
+        }
+    }
+
+    private void onLoop(Runnable task) {
+        var unused = loop.call((now, effects) -> {
+            task.run();
+            return true;
+        }, LOOP_NANOS_MAX);
+    }
+
+    @Override
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            isRunning = false;
+            running = thread;
+        }
+        if (running != null) {
+            running.interrupt();
+            Threads.awaitEnd(running);
+        }
+    }
+}
