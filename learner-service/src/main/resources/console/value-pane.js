@@ -65,8 +65,10 @@ function tell(text) {
 }
 
 function show(value) {
-  tell(`Number ${value.number} of session ${value.session}, ${bytesOf(value).toLocaleString()} bytes`
-    + `${value.encoding ? ' that are not text, in base64' : ''}${value.time ? `, at ${value.time}` : ''}.`);
+  const size = `${bytesOf(value).toLocaleString()} bytes${value.encoding ? ' that are not text, in base64' : ''}`;
+  tell(`${value.erased ? 'This value was erased, with its headers. ' : ''}Number ${value.number} of session `
+    + `${value.session}${value.erased ? '' : `, ${size}`}${value.time ? `, at ${value.time}` : ''}.`);
+  $('whole-copy').hidden = $('whole-value').hidden = Boolean(value.erased);
   $('whole-streams').replaceChildren(...(value.streams ?? []).map(streamLink));
   const headers = Object.entries(value.headers ?? {});
   $('whole-headers').replaceChildren(...headers.flatMap((header) => header.map((text, i) => {

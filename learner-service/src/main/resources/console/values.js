@@ -53,7 +53,7 @@ export function clock(time) {
 /** A row of the list. */
 export function row(value) {
   const opens = { value: placeOf(value) };
-  const text = element('td', 'text', ...(value.encoding
+  const text = element('td', 'text', ...(value.erased ? [mark('erased')] : value.encoding
     ? [mark('bytes, in base64'), ` ${beginning(value.value)}`] : marked(beginning(value.value))));
   text.dir = 'auto';
   if (value.value.length > CHARACTERS_SHOWN) {

@@ -16,22 +16,20 @@ final class Entries implements LogFeed.Consumer {
 
     private final ArrayDeque<StreamEntry<byte[]>> all = new ArrayDeque<>();
     private final @Nullable TimeGate gate;
+    private final boolean hasErased;
     private LogId log = LogId.UNKNOWN;
     private String logText = log.toString();
     private Instant time = Instant.EPOCH;
-    private Labels labels = Labels.NONE;
     private boolean isComplete = true;
-
-    Entries() {
-        this(null);
-    }
 
     /**
      * @param gate that of a reader that begins at a time. Such a reader connects again by position, and the learner
      *     then knows nothing of the time
+     * @param hasErased whether an erased value gets an entry
      */
-    Entries(@Nullable TimeGate gate) {
+    Entries(@Nullable TimeGate gate, boolean hasErased) {
         this.gate = gate;
+        this.hasErased = hasErased;
     }
 
     ArrayDeque<StreamEntry<byte[]>> all() {
@@ -62,26 +60,27 @@ final class Entries implements LogFeed.Consumer {
 
     @Override
     public void labeled(long instance, int index, LabeledValue value) {
-        labels = value.labels();
-        add(instance, index, value.value().toByteArray());
-        labels = Labels.NONE;
+        Labels labels = value.labels();
+        if (admits() && (hasErased || !value.isErased())) {
+            Position position = new Position(logText, instance, index);
+            all.addLast(value.isErased() ? StreamEntry.erased(position, time, labels.streams())
+                    : new StreamEntry<>(position, time, labels.streams(), labels.headers(),
+                            value.value().toByteArray()));
+        }
     }
 
     @Override
     public void value(long instance, int index, ByteBuffer value) {
-        if (!ObjectLayout.isOfObject(value)) {
+        if (!ObjectLayout.isOfObject(value) && admits()) {
             byte[] bytes = new byte[value.remaining()];
             value.get(bytes);
-            add(instance, index, bytes);
+            all.addLast(new StreamEntry<>(new Position(logText, instance, index), time, Labels.NONE.streams(),
+                    Labels.NONE.headers(), bytes));
         }
     }
 
-    private void add(long instance, int index, byte[] bytes) {
-        if (gate != null && !gate.admits(time.toEpochMilli())) {
-            return;
-        }
-        all.addLast(new StreamEntry<>(new Position(logText, instance, index), time, labels.streams(), labels.headers(),
-                bytes));
+    private boolean admits() {
+        return gate == null || gate.admits(time.toEpochMilli());
     }
 
     @Override

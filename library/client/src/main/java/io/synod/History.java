@@ -13,8 +13,8 @@ import java.util.List;
  */
 public record History<T>(List<String> streams, List<StreamEntry<T>> entries, Position next, boolean isComplete) {
 
-    /** Returns the values without their positions, times, streams and headers. */
+    /** Returns the values without their positions, times, streams and headers. Erased values are left out. */
     public List<T> values() {
-        return entries.stream().map(StreamEntry::value).toList();
+        return entries.stream().filter(entry -> !entry.isErased()).map(StreamEntry::value).toList();
     }
 }

@@ -39,9 +39,16 @@ public final class Log<T> {
     private final ReadPointQuestions readPoints;
     private final Learners learners;
     private final Codec<T> codec;
+    private final boolean hasErased;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
     Log(Appender appender, ReadPointQuestions readPoints, Learners learners, Codec<T> codec) {
+        this(appender, readPoints, learners, codec, false);
+    }
+
+    private Log(Appender appender, ReadPointQuestions readPoints, Learners learners, Codec<T> codec,
+            boolean hasErased) {
+        this.hasErased = hasErased;
         this.appender = appender;
         this.readPoints = readPoints;
         this.learners = learners;
@@ -247,6 +254,20 @@ public final class Log<T> {
         return new LogStream<>(this, checkedNames(names), learners, codec);
     }
 
+    /**
+     * Returns this log with readers and consumers that also return an entry for each erased value, provided that they
+     * read the whole log. Such an entry {@linkplain StreamEntry#isErased is erased}: it has a position, a time and
+     * streams, but neither a value nor headers. All other readers skip erased values, so code that knows nothing of
+     * erasures never meets an entry without a value.
+     */
+    public Log<T> withErased() {
+        return new Log<>(appender, readPoints, learners, codec, true);
+    }
+
+    boolean hasErased() {
+        return hasErased;
+    }
+
     /** Returns the first page of up to 100 streams, as {@link #listStreams(String, String, int)} does. */
     public StreamPage listStreams(String prefix) {
         return listStreams(prefix, null, StreamLimits.LISTED_DEFAULT);
@@ -320,7 +341,7 @@ public final class Log<T> {
     LogReader<T> reader(LogId log, String from, List<String> streams) {
         LogFeed feed = LogFeed.inLog(learners, log, from);
         feed.filter(streams);
-        return new LogReader<>(feed, codec);
+        return new LogReader<>(feed, codec, hasErased);
     }
 
     /** Returns a reader that begins at the given position. */
@@ -330,7 +351,7 @@ public final class Log<T> {
 
     /** Returns a reader that begins at the earliest value that is retained. */
     public LogReader<T> readAll() {
-        return new LogReader<>(LogFeed.at(learners, "earliest"), codec);
+        return new LogReader<>(LogFeed.at(learners, "earliest"), codec, hasErased);
     }
 
     /**
@@ -343,7 +364,7 @@ public final class Log<T> {
         try {
             return read(Position.after(readPoints.askShared().join()));
         } catch (CompletionException ignored) {
-            return new LogReader<>(LogFeed.at(learners, "latest"), codec);
+            return new LogReader<>(LogFeed.at(learners, "latest"), codec, hasErased);
         }
     }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the log from a position onwards. At the end of the log, the reader waits for more values. The values come from
  * a learner, which is a node that keeps the log. If that learner fails, the reader switches to another learner by
- * itself. The reader skips the commands of replicated objects. Only one thread may read, but any thread may call
- * {@link #close}.
+ * itself. The reader skips the commands of replicated objects, and erased values unless it comes from
+ * {@link Log#withErased}. Only one thread may read, but any thread may call {@link #close}.
  */
 public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
@@ -28,10 +28,10 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
     private final ArrayDeque<StreamEntry<byte[]>> read;
     private volatile boolean closed;
 
-    LogReader(LogFeed feed, Codec<T> codec) {
+    LogReader(LogFeed feed, Codec<T> codec, boolean hasErased) {
         this.feed = feed;
         this.codec = codec;
-        this.entries = new Entries(TimeGate.at(feed.from()));
+        this.entries = new Entries(TimeGate.at(feed.from()), hasErased);
         this.read = entries.all();
     }
 
@@ -46,7 +46,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
      */
     public @Nullable Entry<T> poll(Duration wait) throws InterruptedException {
         StreamEntry<T> entry = pollEntry(wait);
-        return entry == null ? null : new Entry<>(entry.position(), entry.value());
+        return entry == null ? null : entry.withoutLabels();
     }
 
     /**
@@ -82,7 +82,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
             }
         }
         StreamEntry<byte[]> next = closed ? null : read.pollFirst();
-        return next == null ? null : next.with(codec.decode(next.value()));
+        return next == null ? null : StreamEntry.decoded(next, codec);
     }
 
     private boolean readMore(long nanos) throws InterruptedException {

@@ -45,7 +45,7 @@ public final class LogStream<T> {
     }
 
     private History<T> read(LogId of, String from) {
-        Entries entries = new Entries();
+        Entries entries = new Entries(null, log.hasErased());
         LogPages.End end = ask(() -> pages.read(of, from, entries));
         return new History<>(names, entries.all().stream().map(this::decoded).toList(),
                 Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
@@ -62,13 +62,13 @@ public final class LogStream<T> {
         if (count < 1) {
             throw new IllegalArgumentException("count is " + count + "; must be 1 or more");
         }
-        Entries entries = new Entries();
+        Entries entries = new Entries(null, log.hasErased());
         var unused = ask(() -> pages.readBackwards(() -> count - entries.all().size(), entries));
         return entries.all().stream().map(this::decoded).toList();
     }
 
     private StreamEntry<T> decoded(StreamEntry<byte[]> entry) {
-        return entry.with(codec.decode(entry.value()));
+        return StreamEntry.decoded(entry, codec);
     }
 
     private interface Read {

@@ -15,7 +15,33 @@ import java.util.Map;
 public record StreamEntry<T>(Position position, Instant time, List<String> streams, Map<String, String> headers,
         T value) {
 
-    <U> StreamEntry<U> with(U other) {
-        return new StreamEntry<>(position, time, streams, headers, other);
+    /** Returns whether the value was erased. Only the readers of {@link Log#withErased} return such an entry. */
+    public boolean isErased() {
+        return ErasedValue.is(value);
+    }
+
+    /**
+     * Returns the value.
+     *
+     * @throws IllegalStateException if the value {@linkplain #isErased was erased}
+     */
+    @Override
+    public T value() {
+        return ErasedValue.unless(value, position);
+    }
+
+    /** Returns an entry with its value decoded. The codec never sees an erased value. */
+    static <T> StreamEntry<T> decoded(StreamEntry<byte[]> entry, Codec<T> codec) {
+        return entry.isErased() ? erased(entry.position, entry.time, entry.streams)
+                : new StreamEntry<>(entry.position, entry.time, entry.streams, entry.headers,
+                        codec.decode(entry.value));
+    }
+
+    static <T> StreamEntry<T> erased(Position position, Instant time, List<String> streams) {
+        return new StreamEntry<>(position, time, streams, Map.of(), ErasedValue.mark());
+    }
+
+    Entry<T> withoutLabels() {
+        return new Entry<>(position, value);
     }
 }

@@ -33,6 +33,7 @@ final class LogPrinter implements LogFeed.Consumer {
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final int BUSY = 429;
+    private static final Bytes ERASED = Bytes.ofUtf8("(erased)");
     private static final String PAUSED = "delivers nothing for now: ";
     /** A learner that restarts may break a connection or two. After so many in a row, something else is wrong. */
     private static final int BREAKS_MAX = 5;
@@ -203,16 +204,16 @@ final class LogPrinter implements LogFeed.Consumer {
     @Override
     public void labeled(long instance, int index, LabeledValue value) {
         labels = value.labels();
-        print(instance, index, value.value());
+        print(instance, index, value.value(), value.isErased());
         labels = Labels.NONE;
     }
 
     @Override
     public void value(long instance, int index, ByteBuffer bytes) {
-        print(instance, index, Bytes.read(bytes, bytes.remaining()));
+        print(instance, index, Bytes.read(bytes, bytes.remaining()), false);
     }
 
-    private void print(long instance, int index, Bytes value) {
+    private void print(long instance, int index, Bytes value, boolean isErased) {
         boolean isEarly = gate != null && !gate.admits(millis);
         if (isEarly || (left == 0 && (number != printedNumber || !session.equals(printedSession)))) {
             number++;
@@ -225,10 +226,18 @@ final class LogPrinter implements LogFeed.Consumer {
         told = "";
         try {
             switch (options.format) {
-                case TEXT -> lines.write(instance, index, value);
-                case LONG -> lines.writeLong(instance, index, value, millis, labels);
-                case JSON -> lines.writeJson(instance, index, session, number, value, millis, labels);
-                case RAW -> lines.writeLine(value);
+                case TEXT -> lines.write(instance, index, isErased ? ERASED : value);
+                case LONG -> lines.writeLong(instance, index, isErased ? ERASED : value, millis, labels);
+                case JSON -> lines.writeJson(instance, index, session, number, value, millis, labels, isErased);
+                case RAW -> {
+                    if (isErased) {
+                        // An empty line would be taken for an empty value.
+                        err.println("synod: the value at " + instance + ":" + index + " was erased, and is left out");
+                        err.flush();
+                    } else {
+                        lines.writeLine(value);
+                    }
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

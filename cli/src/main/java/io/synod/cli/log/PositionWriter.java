@@ -44,8 +44,8 @@ final class PositionWriter {
     }
 
     /** Writes a line with the object that {@code GET /api/values} has for the value. */
-    void writeJson(long instance, int index, SessionId session, long number, Bytes value, long millis, Labels labels)
-            throws IOException {
+    void writeJson(long instance, int index, SessionId session, long number, Bytes value, long millis, Labels labels,
+            boolean isErased) throws IOException {
         ObjectNode json = JsonNodeFactory.instance.objectNode()
                 .put("instance", instance).put("index", index).put("session", session.toString()).put("number", number);
         try {
@@ -61,6 +61,9 @@ final class PositionWriter {
         }
         if (!labels.headers().isEmpty()) {
             labels.headers().forEach(json.putObject("headers")::put);
+        }
+        if (isErased) {
+            json.put("erased", true);
         }
         writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
     }

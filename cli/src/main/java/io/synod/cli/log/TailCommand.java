@@ -35,6 +35,8 @@ import picocli.CommandLine.Spec;
                 "Prints the delivered log, one value per line: INSTANCE:INDEX, a tab and the value, or a JSON object.",
                 "Control characters other than tabs are escaped, as in \\n, \\r or \\x1b, so that each value takes one "
                         + "line.",
+                "An erased value is printed as (erased), or has \"erased\":true in JSON. --stream and the format raw "
+                        + "leave it out.",
                 "Any learner prints the same lines for the same part of the log."
         })
 public final class TailCommand implements Callable<Integer> {

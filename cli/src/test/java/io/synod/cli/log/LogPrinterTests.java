@@ -10,6 +10,9 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.internal.read.Disconnection;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +21,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +141,25 @@ class LogPrinterTests {
         learner.sends(forged).sends(forged);
         assertThat(tail("1", false, 1, ValueFormat.TEXT)).isEqualTo("4:0\ta\\n5:0\tforged\n");
         assertThat(tail("1", false, 1, ValueFormat.RAW)).isEqualTo("a\n5:0\tforged\n");
+    }
+
+    @Test
+    void e2NoFormatPrintsAnErasedValueAsAnEmptyOne() throws Exception {
+        Bytes value = new Labels(List.of("user-17"), Map.of()).attachTo(Bytes.EMPTY);
+        byte[] erased = value.toByteArray();
+        Objects.requireNonNull(LabeledValue.of(value)).eraseIn(erased, value);
+        byte[] frame = frame(LOG, 4, 3, new String(erased, StandardCharsets.ISO_8859_1), "");
+        learner.sends(frame).sends(frame).sends(frame).sends(frame);
+
+        assertThat(tail("1", false, 2, ValueFormat.TEXT)).isEqualTo("4:0\t(erased)\n4:1\t\n");
+        assertThat(tail("1", false, 1, ValueFormat.LONG)).isEqualTo("4:0\t-\tuser-17\t-\t(erased)\n");
+        assertThat(tail("1", false, 2, ValueFormat.JSON)).isEqualTo("""
+                {"instance":4,"index":0,"session":"1/0","number":3,"value":"","streams":["user-17"],"erased":true}
+                {"instance":4,"index":1,"session":"1/0","number":4,"value":""}
+                """);
+        assertThat(err.toString()).isEmpty();
+        assertThat(tail("1", false, 2, ValueFormat.RAW)).isEqualTo("\n");
+        assertThat(err.toString()).contains("the value at 4:0 was erased");
     }
 
     @Test

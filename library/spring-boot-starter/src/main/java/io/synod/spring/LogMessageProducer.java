@@ -22,10 +22,11 @@ import org.springframework.messaging.Message;
  * log. The adapter stores its position in a metadata store or as a consumer of the log, and continues from that
  * position after a restart. After a crash, it may send the last messages again. Thread-safe.
  *
- * <p>The adapter never skips a value. If a handler, the codec, the metadata store or the cluster fails, the adapter
- * logs the failure and shows it in the application's health. It then tries the same value again, after a wait that
- * grows to ten seconds. But if a handler fails and the adapter has an error channel, the failed message goes to that
- * channel, and the adapter continues with the next value.
+ * <p>The adapter sends no message for an erased value, since a message needs a payload. It never skips another value.
+ * If a handler, the codec, the metadata store or the cluster fails, the adapter logs the failure and shows it in the
+ * application's health. It then tries the same value again, after a wait that grows to ten seconds. But if a handler
+ * fails and the adapter has an error channel, the failed message goes to that channel, and the adapter continues with
+ * the next value.
  */
 public final class LogMessageProducer<T> extends MessageProducerSupport implements HealthPart {
 
@@ -235,7 +236,9 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 while (ended.getCount() > 0) {
                     StreamEntry<T> entry = from.pollEntry(isStored ? WAIT : Duration.ZERO);
                     if (entry != null) {
-                        sendMessage(messageOf(entry));
+                        if (!entry.isErased()) {
+                            sendMessage(messageOf(entry));
+                        }
                         next = entry.position().next();
                         pace.moved(false, storedNanos);
                         isStored = false;

@@ -36,6 +36,8 @@ public record DeliveredValue(
                 keywords = "'format':'date-time'") @Nullable String time,
         @JsonDoc(value = STREAMS, keywords = STREAM_BOUNDS) @Nullable List<String> streams,
         @JsonDoc(HEADERS) @Nullable Map<String, String> headers,
+        @JsonDoc("Only as true: the value was erased, so it is empty and has no headers. A read of streams leaves"
+                + " such a value out") @Nullable Boolean erased,
         @JsonDoc(COMPLETE) @Nullable Boolean complete) {
 
     /** Describes the mark on the first frame of a WebSocket in {@code openapi.json}. */
@@ -52,7 +54,7 @@ public record DeliveredValue(
     /** Returns this value as the first after dropped ones. */
     DeliveredValue afterDrop() {
         return new DeliveredValue(instance, index, session, number, value, encoding, logId, time, streams, headers,
-                false);
+                erased, false);
     }
 
     /** Turns what a read of the log finds into such values. Not for several threads. */
@@ -81,19 +83,20 @@ public record DeliveredValue(
         @Override
         public final void accept(long instance, int index, SessionId session, long number, Bytes value) {
             if (wants(instance, session)) {
-                take(make(instance, index, session, number, value, Labels.NONE), false);
+                take(make(instance, index, session, number, value, Labels.NONE, false), false);
             }
         }
 
         @Override
         public final void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
             if (wants(instance, session)) {
-                take(make(instance, index, session, number, value.value(), value.labels()), value.hasMore());
+                take(make(instance, index, session, number, value.value(), value.labels(), value.isErased()),
+                        value.hasMore());
             }
         }
 
         private DeliveredValue make(long instance, int index, SessionId session, long number, Bytes value,
-                Labels labels) {
+                Labels labels, boolean isErased) {
             if (millis != formattedMillis) {
                 formattedMillis = millis;
                 time = millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
@@ -108,7 +111,7 @@ public record DeliveredValue(
             }
             return new DeliveredValue(instance, index, session.toString(), number, text, encoding, logId(), time,
                     labels.streams().isEmpty() ? null : labels.streams(),
-                    labels.headers().isEmpty() ? null : labels.headers(), null);
+                    labels.headers().isEmpty() ? null : labels.headers(), isErased ? true : null, null);
         }
     }
 }
