@@ -25,6 +25,8 @@ import io.synod.protocol.message.Message;
 import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -50,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link LogFormation} decides whether the acceptor votes. {@link AcceptedBatches} holds the accepted batches, and
  * {@link PromisePages} reports them to proposers. {@link Registrations} knows which nodes get the votes.
- * {@link Trimming} drops the instances that learners have stored durably.
+ * {@link Trimming} drops the instances that learners have stored durably. {@link Purging} has them removed from the
+ * store's files after an erasure.
  */
 public class Acceptor implements Role {
 
@@ -206,6 +209,7 @@ public class Acceptor implements Role {
                     noteTrimPoint();
                 }
             }
+            case PurgeRequest request -> onPurgeRequest(from, request, nowNanos, effects);
             case ReadQuestion question -> onReadQuestion(from, question, effects);
             case Form form -> {
                 formation.onForm(from.id(), from.node(), form, effects);
@@ -485,6 +489,22 @@ public class Acceptor implements Role {
         } else if (!isOfOtherLog(question.logId())) {
             effects.send(from.node(), new ReadAnswer(question.number(), formation.logId(), formation.own(),
                     Math.max(highestDurable, accepted.trimPoint())));
+        }
+    }
+
+    /**
+     * An acceptor that does not vote confirms no erasure. The store that the membership names may still exist with its
+     * batches, so the erasure waits until the acceptor has rejoined or is removed (rule E5).
+     */
+    private void onPurgeRequest(Sender from, PurgeRequest request, long nowNanos, Effects effects) {
+        if (formation.status() != Status.VOTING) {
+            counters.notVoting++;
+        } else if (!isOfOtherLog(request.logId())) {
+            if (trimming.onErasure(from, request.instance(), nowNanos, effects)) {
+                purging.want(request.instance());
+                noteTrimPoint();
+            }
+            effects.send(from.node(), new Purged(formation.logId(), formation.own(), purging.confirmed()));
         }
     }
 

@@ -85,6 +85,16 @@ class AcceptorRules {
         return Math.min(asked, durableAtQuorum);
     }
 
+    /**
+     * Returns whether the instance of an erasure counts as asked for trimming. A learner must hold it. A request for a
+     * future instance would stay in force, and have each new instance trimmed before clients can fetch it (rule E5).
+     *
+     * @param held the highest instance that is trimmed, or that a learner holds durably
+     */
+    boolean mayTrimForErasure(long erasure, long held) {
+        return erasure <= held;
+    }
+
     /** Returns whether the store may be purged for an erasure. Its instance must be durably trimmed (rule E5). */
     boolean mayPurge(long erasure, long durableTrimPoint) {
         return durableTrimPoint >= erasure;

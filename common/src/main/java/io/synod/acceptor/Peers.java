@@ -13,6 +13,7 @@ import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Prepare;
+import io.synod.protocol.message.PurgeRequest;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.protocol.message.Report;
@@ -94,6 +95,7 @@ final class Peers {
             case OwnSessions unused -> from.node().type() == NodeType.CLIENT;
             case Report unused -> isLearner(from);
             case TrimRequest unused -> isLearner(from);
+            case PurgeRequest unused -> isLearner(from);
             case DeregisterLearner unused -> true;
             case ResendRequest unused -> true;
             case ReadQuestion unused -> true;

@@ -91,6 +91,21 @@ final class Trimming {
                 new TrimState(reports.asked(), accepted.trimPoint(), reports.excluded(), reports.durable()));
     }
 
+    /**
+     * Trims through the instance of an erasure as soon as enough learners hold it (rule E5).
+     *
+     * @return false if the request is ignored, because no learner is known to hold that instance
+     */
+    boolean onErasure(Sender from, long instance, long nowNanos, Effects effects) {
+        reports.heardFrom(from.id(), nowNanos);
+        if (!rules.mayTrimForErasure(instance, Math.max(accepted.trimPoint(), reports.durableAt(1)))) {
+            return false;
+        }
+        reports.ask(instance);
+        trimAsFarAsAllowed(nowNanos, effects);
+        return true;
+    }
+
     private void exclude(TrimRequest request, long nowNanos) {
         long goneNanos = Math.max(request.goneNanos(), settings.leaseNanos());
         for (int learner : request.excluded()) {

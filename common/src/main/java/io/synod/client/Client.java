@@ -3,6 +3,7 @@ package io.synod.client;
 import io.synod.learner.ClientLearner;
 import io.synod.learner.Decided;
 import io.synod.learner.Delivered;
+import io.synod.learner.ErasureOutcome;
 import io.synod.learner.LearnerNotice;
 import io.synod.learner.LearnerOutput;
 import io.synod.learner.LearnerRestored;
@@ -449,6 +450,7 @@ public final class Client implements Role {
             case LearnerSnapshot unused -> {}
             case LearnerRestored unused -> {}
             case TrimOutcome unused -> {}
+            case ErasureOutcome unused -> {}
         }
     }
 

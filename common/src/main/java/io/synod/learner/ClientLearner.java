@@ -207,6 +207,7 @@ public final class ClientLearner implements Role {
         return new LearnerView(decisions.state(), decisions.detail(), null, logId(), StorageId.UNKNOWN, delivered(),
                 values, 0, level.present(), Math.max(decisions.known(), delivered()), decisions.acceptors().source(),
                 sessions.ids().size(), 0, decisions.window().bytes(), decisions.patienceMicros(),
-                decisions.acceptors().views(nowNanos), decisions.stats(instances, values, sessions.counters(), 0));
+                decisions.acceptors().views(nowNanos), ErasureProgress.NONE,
+                decisions.stats(instances, values, sessions.counters(), 0));
     }
 }

@@ -9,12 +9,15 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerMessage;
 import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimState;
@@ -292,6 +295,9 @@ final class Decisions {
             case Challenge unused -> {}
             case Locate unused -> {}
             case LocateKey unused -> {}
+            case Purged unused -> {}
+            case ErasureQuestion unused -> {}
+            case ErasureAnswer unused -> {}
         }
     }
 

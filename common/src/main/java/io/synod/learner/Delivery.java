@@ -21,6 +21,7 @@ final class Delivery {
     private final LearnerSettings settings;
     private final Reports reports;
     private final TrimRequester trim;
+    private final ErasureRequests erasures;
     private final LearnerRules rules;
     private LogState state;
     private final DurableProgress durable;
@@ -36,12 +37,14 @@ final class Delivery {
      * @param recovered what the learner's store remembers
      * @param reports the reporter, which is notified of each delivered instance
      * @param trim the trim requester, which is notified of each delivered instance
+     * @param erasures the open requests, which are notified of each delivered erasure
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, Reports reports, TrimRequester trim,
-            LearnerRules rules) {
+            ErasureRequests erasures, LearnerRules rules) {
         this.settings = settings;
         this.reports = reports;
         this.trim = trim;
+        this.erasures = erasures;
         this.rules = rules;
         this.state = LogState.of(recovered, rules);
         this.durable = new DurableProgress(settings.storing(), rules);
@@ -100,6 +103,9 @@ final class Delivery {
         List<LearnerOutput> events = state.sessions().events();
         for (int i = 0; i < events.size(); i++) {
             effects.output(events.get(i));
+        }
+        if (state.lastErasure() == instance) {
+            erasures.delivered(instance, batch, effects);
         }
         places.delivered(instance, runs);
         durable.delivered(batch.length());

@@ -3,11 +3,13 @@ package io.synod.learner;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
-import io.synod.protocol.entry.RewrittenBatch;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Challenge;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.LearnerMessage;
 import io.synod.protocol.message.LearnerRegistered;
@@ -15,6 +17,7 @@ import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimState;
@@ -24,7 +27,6 @@ import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.List;
-import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Decisions} finds out what is decided, and {@link Delivery} turns batches into delivered values
  * ({@link LogState}). {@link Reports} reports how far the log is durable, and compares hashes. {@link TrimRequester}
  * asks acceptors to trim. If acceptors have trimmed the next instance, the service fetches it from another learner (a
- * peer), and passes it to {@link #restore} or {@link #learn}.
+ * peer), and passes it to {@link #restore} or {@link #learn}. {@link ErasureRequests} asks for erasures, and
+ * {@link ErasureCompletion} finds out when all members have finished them.
  */
 public final class Learner implements Role {
 
@@ -54,14 +57,10 @@ public final class Learner implements Role {
     private final Delivery delivery;
     private final PlaceQuestions placeQuestions;
     private final Contact contact;
-
-    /** The message that explains why the learner is not a member; null while the learner is a member. */
-    private @Nullable String noMember;
-
-    /** The number of the newest membership whose learners have no checkpoint that this learner lacks. */
-    private int settledIn = Integer.MAX_VALUE;
-
-    private long erasedThrough;
+    private final Standing standing;
+    private final PeerInput peerInput;
+    private final ErasureRequests erasureRequests;
+    private final ErasureCompletion completion;
 
     /** Passes on to the reports and the trim requests what {@link Decisions} finds out. */
     private final class Events implements Decisions.Listener {
@@ -109,7 +108,11 @@ public final class Learner implements Role {
         this.decisions = new Decisions(settings, recovered.logId(), settings.catchUp(), new Events(), random, rules);
         this.reports = new Reports(settings, recovered.storageId(), random);
         this.trim = new TrimRequester(settings);
-        this.delivery = new Delivery(settings, recovered, reports, trim, rules);
+        this.erasureRequests = new ErasureRequests(decisions);
+        this.completion = new ErasureCompletion(settings, decisions, rules);
+        this.delivery = new Delivery(settings, recovered, reports, trim, erasureRequests, rules);
+        this.standing = new Standing(settings, decisions, delivery, rules);
+        this.peerInput = new PeerInput(settings.catchUp(), decisions, delivery);
         this.placeQuestions = new PlaceQuestions(delivery);
         this.contact = new Contact(settings.sourceSilentNanos());
     }
@@ -157,7 +160,7 @@ public final class Learner implements Role {
         }
         decisions.use(memberships);
         decisions.follow(changes(), nowNanos, effects);
-        noteWhetherMember(memberships, effects);
+        standing.noteWhetherMember(memberships, effects);
     }
 
     @Override
@@ -171,35 +174,8 @@ public final class Learner implements Role {
         return delivery.state().position() > 0;
     }
 
-    /**
-     * Outputs a notice if this learner has left or joined the cluster's membership. A learner that is not a member
-     * still serves its peers, and keeps delivering as long as acceptors serve it. But readers must not assume that its
-     * log is complete (rule M24).
-     */
-    private void noteWhetherMember(Memberships known, Effects effects) {
-        String why = known.leaveOut(settings.layout().learner(settings.id()))
-                ? "learner " + settings.id() + " is not in membership " + known.number() + " of log " + known.logId()
-                        + ": it was removed, or is not added yet"
-                : null;
-        if (!Objects.equals(why, noMember)) {
-            noMember = why;
-            effects.output(new LearnerNotice.MembershipChanged(why));
-        }
-    }
-
     private DeliveredChanges changes() {
         return delivery.state().changes();
-    }
-
-    /** Returns the instance up to which this learner reports that it holds the log (rules S9, M22). */
-    private long held() {
-        long durable = changes().tellable(delivery.durable().through());
-        Memberships known = decisions.memberships();
-        if (known != null && known.number() > 1) {
-            return known.number() > settledIn ? rules.heldWithoutCheckpoints(durable, known.start()) : durable;
-        }
-        // After a restart, only an acceptor can say that the members have changed, since a snapshot does not.
-        return settledIn > 1 || decisions.acceptors().isAnyOfLog() ? durable : 0;
     }
 
     /** The learner's configured id. */
@@ -243,7 +219,7 @@ public final class Learner implements Role {
      * The service calls this at its start and after each pass (rule E5).
      */
     public void erased(long through) {
-        erasedThrough = Math.max(erasedThrough, through);
+        completion.erased(through);
     }
 
     /**
@@ -252,7 +228,7 @@ public final class Learner implements Role {
      * waits for checkpoints.
      */
     public void checkpointsSettled(int membership) {
-        settledIn = membership;
+        standing.checkpointsSettled(membership);
     }
 
     /** Records whether the store's disk is nearly full. Nothing is delivered until there is room again. */
@@ -299,14 +275,7 @@ public final class Learner implements Role {
      * @return how far this learner is now
      */
     public CatchUpProgress restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
-        boolean taken = takesFromPeers(snapshot.logId()) && decisions.gap().isNeeded() && delivery.hasRoom()
-                && snapshot.instance() > delivered();
-        if (taken) {
-            delivery.restore(snapshot, state, effects);
-            decisions.window().start(snapshot.instance() + 1);
-            decisions.gap().checkSoon();
-        }
-        return progress(taken);
+        return peerInput.restore(snapshot, state, effects);
     }
 
     /**
@@ -317,42 +286,12 @@ public final class Learner implements Role {
      * @return how far this learner is now
      */
     public CatchUpProgress learn(LogId logId, long first, List<Bytes> batches, long nowNanos, Effects effects) {
-        boolean taken = takesFromPeers(logId) && deliverFromPeer(first, batches, nowNanos, effects);
-        decisions.follow(changes(), nowNanos, effects);
-        return progress(taken);
-    }
-
-    /**
-     * Delivers a peer's batches from this learner's next instance on, as long as delivery has room. Returns false if a
-     * batch differs from the batch that a quorum of acceptors has voted for, which means that the peer's log is wrong.
-     */
-    private boolean deliverFromPeer(long first, List<Bytes> batches, long nowNanos, Effects effects) {
-        for (int i = 0; i < batches.size() && delivery.hasRoom(); i++) {
-            if (first + i == delivered() + 1) {
-                Bytes batch = batches.get(i);
-                long checksum = RewrittenBatch.checksumOf(batch);
-                if (!decisions.window().passNext(checksum)) {
-                    return false;
-                }
-                delivery.deliver(logId(), first + i, checksum, batch, nowNanos, effects);
-                decisions.gap().checkSoon();
-            }
-        }
-        return true;
+        return peerInput.learn(logId, first, batches, nowNanos, effects);
     }
 
     /** Returns this learner's progress in catching up. */
     public CatchUpProgress progress() {
-        return progress(takesFromPeers(logId()));
-    }
-
-    private boolean takesFromPeers(LogId theirs) {
-        return settings.catchUp() && decisions.isRunning() && theirs.equals(logId());
-    }
-
-    private CatchUpProgress progress(boolean accepted) {
-        return new CatchUpProgress(delivered() + 1, decisions.known(),
-                decisions.gap().isNeeded() && !decisions.isStopped(), delivery.hasRoom(), accepted);
+        return peerInput.progress();
     }
 
     /**
@@ -366,6 +305,22 @@ public final class Learner implements Role {
     public void requestTrim(long request, long instance, List<Integer> excluded, long nowNanos, Effects effects) {
         trim.request(request, instance, excluded, delivered(), nowNanos, effects);
         reports.reportAtOnce();
+    }
+
+    /**
+     * Asks the leader for an erasure (rule E1). An {@link ErasureOutcome} follows, at the latest at the deadline.
+     *
+     * @param request any number that the caller chooses; the outcome carries the same number
+     * @param erasure its name has 1 to 255 bytes, and its place lies between 1:0 and the end of the delivered log
+     */
+    public void requestErasure(long request, LogEntry.Erasure erasure, long deadlineNanos, long nowNanos,
+            Effects effects) {
+        erasureRequests.add(request, erasure, logState().nextLevel(), deadlineNanos, nowNanos, effects);
+    }
+
+    /** Returns which members have not confirmed all erasures up to an instance, which may be undelivered (rule E5). */
+    public ErasureProgress erasureProgress(long instance, long nowNanos) {
+        return completion.progress(instance, logState().lastErasure(), nowNanos);
     }
 
     /**
@@ -397,10 +352,13 @@ public final class Learner implements Role {
                     trim.onTrimState(from.id(), state, effects);
                 }
             }
-            case Report report -> onReport(from, report);
+            case Report report -> onReport(from, report, nowNanos);
+            case ErasureQuestion question -> completion.onQuestion(from, question, effects);
+            case ErasureAnswer answer -> completion.onAnswer(from, answer, nowNanos);
+            case Purged purged -> completion.onPurged(from, purged);
             case Challenge unused -> {
                 if (!decisions.isStopped()) {
-                    reports.answerProbe(from.node(), logId(), held(), effects);
+                    reports.answerProbe(from.node(), logId(), standing.held(), effects);
                 }
             }
             case Locate locate -> {
@@ -431,12 +389,13 @@ public final class Learner implements Role {
         }
     }
 
-    private void onReport(Sender from, Report report) {
+    private void onReport(Sender from, Report report, long nowNanos) {
         boolean other = from.node().type().hosts(RoleType.LEARNER) && from.id() != settings.id()
                 && decisions.layout().learnerIds().contains(from.id());
         if (other && report.logId().isKnown() && report.logId().equals(logId())) {
             reports.onReport(from.id(), report);
             trim.onReport(from.id());
+            completion.onLearner(from, nowNanos);
         }
     }
 
@@ -465,8 +424,10 @@ public final class Learner implements Role {
                     decisions.known(), nowNanos, effects);
         }
         decisions.serveReads(nowNanos, effects);
-        reports.onRound(logId(), held(), delivery.state(), nowNanos, effects);
+        reports.onRound(logId(), standing.held(), delivery.state(), nowNanos, effects);
         trim.onRound(logId(), delivered(), nowNanos, effects);
+        erasureRequests.onRound(nowNanos, effects);
+        completion.onRound(logState().lastErasure(), nowNanos, effects);
     }
 
     private void deliverReady(long nowNanos, Effects effects) {
@@ -484,6 +445,7 @@ public final class Learner implements Role {
     @Override
     public long nextDeadlineNanos() {
         long next = Math.min(reports.nextDeadlineNanos(), trim.nextDeadlineNanos());
+        next = Math.min(next, Math.min(erasureRequests.nextDeadlineNanos(), completion.nextDeadlineNanos()));
         return decisions.isStopped() ? next
                 : Math.min(next, Math.min(delivery.nextDeadlineNanos(), decisions.nextDeadlineNanos()));
     }
@@ -495,37 +457,7 @@ public final class Learner implements Role {
 
     /** Returns what the learner knows now. */
     public LearnerView view(long nowNanos) {
-        StoreDamage damage = delivery.durable().damage();
-        SessionTable sessions = delivery.state().sessions();
-        return new LearnerView(
-                noMember == null || decisions.isStopped() ? decisions.state() : LearnerView.State.NO_MEMBER,
-                detail(),
-                damage == null ? null : damage.text(),
-                logId(),
-                reports.storageId(),
-                delivered(),
-                delivery.state().values(),
-                delivery.durable().through(),
-                delivery.state().nextLevel(),
-                Math.max(decisions.known(), delivered()),
-                decisions.acceptors().source(),
-                sessions.size(),
-                sessions.keys().size(),
-                decisions.window().bytes(),
-                decisions.patienceMicros(),
-                decisions.acceptors().views(nowNanos),
-                delivery.stats(decisions));
-    }
-
-    /** Returns why the learner has stopped or is waiting; null if it is doing neither. */
-    private @Nullable String detail() {
-        if (decisions.isStopped()) {
-            return decisions.detail();
-        }
-        if (noMember != null) {
-            return noMember;
-        }
-        return delivery.durable().isPaused() ? DISK_NEARLY_FULL : decisions.detail();
+        return standing.view(reports.storageId(), erasureProgress(logState().lastErasure(), nowNanos), nowNanos);
     }
 
     /** Returns the log's state, which only the event loop's thread may read. */

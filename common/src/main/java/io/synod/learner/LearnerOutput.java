@@ -9,6 +9,7 @@ import io.synod.role.Output;
 public sealed interface LearnerOutput extends Output
         permits Decided,
         Delivered,
+        ErasureOutcome,
         LearnerSnapshot,
         LearnerRestored,
         SessionOpened,

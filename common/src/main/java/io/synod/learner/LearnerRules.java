@@ -2,6 +2,7 @@ package io.synod.learner;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
@@ -221,5 +222,26 @@ class LearnerRules {
      */
     int valuesDelivered(int values, int window) {
         return values;
+    }
+
+    /**
+     * Returns the instance up to which a learner says that it has finished all erasures. Delivering an erasure is not
+     * enough, because the learner's files hold the values until its service has purged them (rule E5).
+     */
+    long confirmsErasure(long erased, long delivered) {
+        return Math.min(erased, delivered);
+    }
+
+    /** Returns whether an erasure waits for an acceptor or learner. It waits for all, however silent (rule E5). */
+    boolean awaitsErasureAt(RoleType role, int id) {
+        return true;
+    }
+
+    /**
+     * Returns whether the confirmations of erasures are forgotten at a change of members or of log. They are, because
+     * an id may then stand for another store (rule E5).
+     */
+    boolean forgetsConfirmations() {
+        return true;
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param windowBytes how many bytes of undelivered batches the learner holds
  * @param patienceMicros how long the learner waits for a missing instance to arrive before requesting it
  * @param acceptors the acceptors by id
+ * @param erasure the log's last erasure, and the members that have not confirmed it
  * @param counters the learner's counters
  */
 public record LearnerView(
@@ -44,6 +45,7 @@ public record LearnerView(
         long windowBytes,
         long patienceMicros,
         List<AcceptorView> acceptors,
+        ErasureProgress erasure,
         LearnerStats counters) {
 
     /** What a learner is doing. */

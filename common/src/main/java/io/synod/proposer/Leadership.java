@@ -12,6 +12,7 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
+import io.synod.protocol.message.EraseRequest;
 import io.synod.protocol.message.Heartbeat;
 import io.synod.protocol.message.PromisePage;
 import io.synod.protocol.message.Repropose;
@@ -40,6 +41,7 @@ final class Leadership {
     private final Reproposals reproposals;
 
     private final SubmitQueue queue;
+    private final ErasureQueue erasures = new ErasureQueue();
     private final LogClock clock;
     private final List<NodeId> acceptors;
     private List<NodeId> heartbeatTo;
@@ -149,6 +151,7 @@ final class Leadership {
     void end() {
         pipeline.end();
         undecided.clear();
+        erasures.clear();
         reproposals.end();
         if (former != null) {
             former.end();
@@ -160,6 +163,13 @@ final class Leadership {
     /** Schedules a new membership to be proposed next, ahead of the waiting values. */
     void change(LogEntry.Members entry) {
         wanted = entry;
+    }
+
+    /** Schedules an erasure to be proposed ahead of the waiting values (rule E1). */
+    void onEraseRequest(EraseRequest request) {
+        if (rules.proposesErasuresAt(level)) {
+            erasures.offer(request.erasure(), request.delivered());
+        }
     }
 
     /** Whether a new membership is about to be proposed, or was proposed and is not known to be decided. */
@@ -308,8 +318,8 @@ final class Leadership {
     }
 
     /**
-     * Proposes the waiting values. Then fills the log with no-ops up to the highest instance that any acceptor has
-     * accepted. Both steps stop when the window is full.
+     * Proposes the waiting erasures and values. Then fills the log with no-ops up to the highest instance that any
+     * acceptor has accepted. Both steps stop when the window is full.
      */
     private void proposeQueued(PhaseOne phaseOne, long nowNanos, Effects out) {
         if (pipeline.next() == 1) {
@@ -321,6 +331,9 @@ final class Leadership {
             propose(phaseOne, change.toBatch(), nowNanos, out);
         }
         fill(phaseOne, fillFirst, nowNanos, out);
+        if (erasures.isDue(pipeline.watermark()) && pipeline.next() > fillFirst && pipeline.hasRoom(0, true)) {
+            propose(phaseOne, erasures.take(pipeline.next(), pipeline.batchBytes(), stamp(nowNanos)), nowNanos, out);
+        }
         while (!queue.isEmpty() && pipeline.next() > fillFirst) {
             if (level >= Levels.LINKS && rules.waitsForTime(clock.awaitedUntilNanos(), nowNanos)) {
                 batchDueNanos = clock.awaitedUntilNanos();

@@ -17,6 +17,7 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
+import io.synod.protocol.message.EraseRequest;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
 import io.synod.protocol.message.HandOver;
@@ -259,6 +260,7 @@ public class Proposer implements Role {
             case HandOver step -> onHandOver(from, step, nowNanos);
             case Leaving unused -> succession.onLeaving(from);
             case Repropose request -> onRepropose(request, nowNanos);
+            case EraseRequest request -> onEraseRequest(from, request);
             case Forward forward -> onForward(from, forward, nowNanos, out);
             case ForwardRefused refused -> submissions.onForwardRefused(refused, out);
             case ChallengeResponse response -> probes.onResponse(from.node(), response, nowNanos);
@@ -451,6 +453,13 @@ public class Proposer implements Role {
         PhaseOne current = phaseOne;
         if (state == State.LEADER && current != null) {
             leadership.onRepropose(current, request, nowNanos);
+        }
+    }
+
+    private void onEraseRequest(Sender from, EraseRequest request) {
+        if (state == State.LEADER && request.logId().equals(election.logId())
+                && present.layout().learnerNodes().contains(from.node())) {
+            leadership.onEraseRequest(request);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.synod.proposer;
 
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Levels;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
@@ -84,6 +85,14 @@ class ProposerRules {
      */
     boolean waitsForTime(long awaitedUntilNanos, long nowNanos) {
         return nowNanos < awaitedUntilNanos;
+    }
+
+    /**
+     * Returns whether an erasure may be proposed in an instance of a protocol level. Learners of earlier versions would
+     * not erase, and at their levels the entry is malformed (rule E1).
+     */
+    boolean proposesErasuresAt(int level) {
+        return level >= Levels.BOUND;
     }
 
     /**

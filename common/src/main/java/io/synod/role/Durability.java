@@ -8,6 +8,9 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
+import io.synod.protocol.message.EraseRequest;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
@@ -28,6 +31,8 @@ import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -92,6 +97,9 @@ public enum Durability {
             case Repropose unused -> NOW;
             case DeregisterLearner unused -> NOW;
             case TrimRequest unused -> NOW;
+            case EraseRequest unused -> NOW;
+            case PurgeRequest unused -> NOW;
+            case ErasureQuestion unused -> NOW;
             case Submit unused -> NOW;
             case SubmitRefused unused -> NOW;
             case Forward unused -> NOW;
@@ -103,6 +111,10 @@ public enum Durability {
             // on durable votes.
             case ReadQuestion unused -> NOW;
             case ReadAnswer unused -> NOW;
+            // These messages report a purge only after the store has finished it, so no later commit can add to them.
+            case Purged unused -> NOW;
+            case ErasureAnswer unused -> NOW;
+
             // The node itself sends this message; no role does.
             case LogEnded unused -> NOW;
             case MembershipUpdate unused -> NOW;

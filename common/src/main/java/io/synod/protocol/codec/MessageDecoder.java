@@ -10,6 +10,7 @@ import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
@@ -21,6 +22,9 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
+import io.synod.protocol.message.EraseRequest;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
@@ -42,6 +46,8 @@ import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -53,6 +59,8 @@ import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamLimits;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +134,11 @@ final class MessageDecoder {
                     case READ_QUESTION -> new ReadQuestion(in.getLong(), knownLogId(in));
                     case READ_ANSWER ->
                             new ReadAnswer(in.getLong(), knownLogId(in), knownStorageId(in), instance(in));
+                    case ERASE_REQUEST -> new EraseRequest(knownLogId(in), instance(in), erasure(in));
+                    case PURGE_REQUEST -> new PurgeRequest(knownLogId(in), first(in));
+                    case PURGED -> new Purged(knownLogId(in), knownStorageId(in), instance(in));
+                    case ERASURE_QUESTION -> new ErasureQuestion(knownLogId(in));
+                    case ERASURE_ANSWER -> new ErasureAnswer(knownLogId(in), instance(in));
                 };
         in.requireEnd();
         return in.rejected() == null ? message : null;
@@ -323,6 +336,13 @@ final class MessageDecoder {
         int index = in.getInt();
         in.require(index >= 0);
         return new KeyLocated(instance, session, number, deliveredAt, index, digest(in));
+    }
+
+    private static LogEntry.Erasure erasure(WireReader in) {
+        Place before = new Place(first(in), in.getInt());
+        Bytes stream = in.getRest();
+        in.require(before.index() >= 0 && !stream.isEmpty() && stream.length() <= StreamLimits.NAME_BYTES_MAX);
+        return new LogEntry.Erasure(stream, before);
     }
 
     private static Digest digest(WireReader in) {

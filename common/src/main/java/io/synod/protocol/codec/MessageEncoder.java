@@ -16,6 +16,9 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
+import io.synod.protocol.message.EraseRequest;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
@@ -37,6 +40,8 @@ import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -48,6 +53,7 @@ import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
+import io.synod.protocol.stream.Place;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -180,6 +186,20 @@ final class MessageEncoder {
                 storageId(answer.storageId(), out);
                 out.putLong(answer.highest());
             }
+            case EraseRequest request -> {
+                Place before = request.erasure().before();
+                out.putLong(request.logId().value()).putLong(request.delivered());
+                out.putLong(before.instance()).putInt(before.index());
+                out.put(request.erasure().stream());
+            }
+            case PurgeRequest request -> out.putLong(request.logId().value()).putLong(request.instance());
+            case Purged purged -> {
+                out.putLong(purged.logId().value());
+                storageId(purged.storageId(), out);
+                out.putLong(purged.through());
+            }
+            case ErasureQuestion question -> out.putLong(question.logId().value());
+            case ErasureAnswer answer -> out.putLong(answer.logId().value()).putLong(answer.through());
         }
     }
 

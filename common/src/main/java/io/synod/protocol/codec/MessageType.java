@@ -9,6 +9,9 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
+import io.synod.protocol.message.EraseRequest;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
@@ -29,6 +32,8 @@ import io.synod.protocol.message.OwnSessions;
 import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -84,7 +89,12 @@ public enum MessageType {
     READ_ANSWER(36, ReadAnswer.class),
     LOG_ENDED(37, LogEnded.class),
     HAND_OVER(38, HandOver.class),
-    LEAVING(39, Leaving.class);
+    LEAVING(39, Leaving.class),
+    ERASE_REQUEST(40, EraseRequest.class),
+    PURGE_REQUEST(41, PurgeRequest.class),
+    PURGED(42, Purged.class),
+    ERASURE_QUESTION(43, ErasureQuestion.class),
+    ERASURE_ANSWER(44, ErasureAnswer.class);
 
     /** The type code of a frame that holds a fragment of a message instead of a whole message. */
     public static final int FRAGMENT_CODE = 127;
@@ -178,6 +188,11 @@ public enum MessageType {
             case MembershipUpdate unused -> MEMBERSHIP;
             case ReadQuestion unused -> READ_QUESTION;
             case ReadAnswer unused -> READ_ANSWER;
+            case EraseRequest unused -> ERASE_REQUEST;
+            case PurgeRequest unused -> PURGE_REQUEST;
+            case Purged unused -> PURGED;
+            case ErasureQuestion unused -> ERASURE_QUESTION;
+            case ErasureAnswer unused -> ERASURE_ANSWER;
         };
     }
 }

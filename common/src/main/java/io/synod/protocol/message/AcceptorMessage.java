@@ -12,6 +12,7 @@ public sealed interface AcceptorMessage extends Message
         Heartbeat,
         OwnSessions,
         Prepare,
+        PurgeRequest,
         ReadQuestion,
         RegisterLearner,
         Report,

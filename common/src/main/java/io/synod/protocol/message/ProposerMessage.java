@@ -10,6 +10,7 @@ public sealed interface ProposerMessage extends Message
         AcceptorBeacon,
         ChallengeResponse,
         ClockReading,
+        EraseRequest,
         Forward,
         ForwardRefused,
         HandOver,

@@ -10,6 +10,7 @@ import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
@@ -22,6 +23,9 @@ import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.ClockReading;
 import io.synod.protocol.message.DeregisterLearner;
+import io.synod.protocol.message.EraseRequest;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
@@ -43,6 +47,8 @@ import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadAnswer;
 import io.synod.protocol.message.ReadQuestion;
 import io.synod.protocol.message.RegisterLearner;
@@ -54,6 +60,7 @@ import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
+import io.synod.protocol.stream.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -125,6 +132,13 @@ final class Samples {
             case HAND_OVER -> new HandOver(oneOf(HandOver.Step.values()),
                     new LogId(random.nextLong() | 1), ballot(), instance(), random.nextLong());
             case LEAVING -> new Leaving();
+            case ERASE_REQUEST -> new EraseRequest(new LogId(random.nextLong() | 1), instance(),
+                    new LogEntry.Erasure(Bytes.ofUtf8("s".repeat(1 + random.nextInt(255))),
+                            new Place(Math.max(1, instance()), random.nextInt(Integer.MAX_VALUE))));
+            case PURGE_REQUEST -> new PurgeRequest(new LogId(random.nextLong() | 1), Math.max(1, instance()));
+            case PURGED -> new Purged(new LogId(random.nextLong() | 1), storageId(), instance());
+            case ERASURE_QUESTION -> new ErasureQuestion(new LogId(random.nextLong() | 1));
+            case ERASURE_ANSWER -> new ErasureAnswer(new LogId(random.nextLong() | 1), instance());
             case LOG_ENDED -> new LogEnded(new LogId(random.nextLong() | 1));
             case READ_QUESTION -> new ReadQuestion(random.nextLong(), new LogId(random.nextLong() | 1));
             case READ_ANSWER ->

@@ -43,6 +43,8 @@ import java.util.stream.LongStream;
  *     store</td></tr>
  * <tr><td>{@code paxos.learner.first.instance}</td><td>the first instance that applications can read here</td></tr>
  * <tr><td>{@code paxos.learner.gap.instances}</td><td>instances known to be decided and not delivered</td></tr>
+ * <tr><td>{@code paxos.learner.erasure.missing.members}</td><td>acceptors and learners that have not confirmed the
+ *     last erasure</td></tr>
  * <tr><td>{@code paxos.learner.stopped}</td><td>1 while it delivers no more, by {@code reason}: {@code below_trim},
  *     {@code hash_differs}, {@code two_values}, {@code other_log}, {@code store_failed}</td></tr>
  * <tr><td>{@code paxos.learner.store.damaged}</td><td>1 when some of what it stored cannot be read any more</td></tr>
@@ -104,6 +106,7 @@ final class LearnerMetrics implements MeterBinder {
                 .strongReference(true)
                 .register(registry);
         gauge(registry, "paxos.learner.gap.instances", LearnerView::gapInstances);
+        gauge(registry, "paxos.learner.erasure.missing.members", view -> view.erasure().missing().size());
         for (State reason : STOPPED) {
             Gauge.builder("paxos.learner.stopped", this, self -> self.read(view -> view.state() == reason ? 1 : 0))
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT)).strongReference(true).register(registry);

@@ -274,6 +274,7 @@ class LearnerApplicationTests {
                 "paxos_learner_reads_unanswered_total",
                 "paxos_learner_delivered_instance",
                 "paxos_learner_gap_instances",
+                "paxos_learner_erasure_missing_members",
                 "paxos_learner_stopped",
                 "paxos_learner_subscribers",
                 "paxos_learner_subscribers_refused_total",

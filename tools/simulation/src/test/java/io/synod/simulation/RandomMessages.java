@@ -16,6 +16,9 @@ import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.DeregisterLearner;
+import io.synod.protocol.message.EraseRequest;
+import io.synod.protocol.message.ErasureAnswer;
+import io.synod.protocol.message.ErasureQuestion;
 import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.protocol.message.Forward;
@@ -34,6 +37,8 @@ import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.PromisePage;
+import io.synod.protocol.message.PurgeRequest;
+import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.Repropose;
@@ -43,6 +48,7 @@ import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
+import io.synod.protocol.stream.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -76,6 +82,11 @@ final class RandomMessages {
                 () -> new Heartbeat(log(), ballot(), position()),
                 () -> new HandOver(oneOf(HandOver.Step.values()), log, ballot(), position(), random.nextLong()),
                 Leaving::new,
+                () -> new EraseRequest(log, position(), new LogEntry.Erasure(key(), new Place(first(), some(3)))),
+                () -> new PurgeRequest(log, first()),
+                () -> new Purged(log, storageId(), position()),
+                () -> new ErasureQuestion(log),
+                () -> new ErasureAnswer(log, position()),
                 this::beacon,
                 () -> new RegisterLearner(log(), position(), random.nextBoolean()),
                 () -> new LearnerRegistered(log(), position(), position(), random.nextBoolean()),

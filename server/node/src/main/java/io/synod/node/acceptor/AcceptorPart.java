@@ -42,6 +42,7 @@ public final class AcceptorPart implements RolePart {
     private final Recovered acceptor;
     private final AcceptorProbe probe;
     private final AcceptorStatusLogger statusLogger;
+    private final Purges purges;
     private final Rejoins rejoins;
     private final List<DiskWatch> watches;
 
@@ -52,6 +53,7 @@ public final class AcceptorPart implements RolePart {
         this.probe = new AcceptorProbe(role);
         this.statusLogger =
                 new AcceptorStatusLogger(core.description().id(), core.statusLog(AcceptorStatusLogger.class));
+        this.purges = new Purges(role, acceptor.store(), loop);
         this.rejoins = new Rejoins(loop, role);
         long freeBytesMin = core.description().properties().get(ACCEPTOR_FREE_BYTES_MIN);
         this.watches = List.of(
@@ -133,7 +135,7 @@ public final class AcceptorPart implements RolePart {
 
     @Override
     public OutputSink outputs() {
-        return statusLogger;
+        return OutputSink.toAll(List.of(statusLogger, purges));
     }
 
     @Override
@@ -146,5 +148,6 @@ public final class AcceptorPart implements RolePart {
     @Override
     public void stop() {
         watches.forEach(DiskWatch::close);
+        purges.stop();
     }
 }

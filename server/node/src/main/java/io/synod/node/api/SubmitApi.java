@@ -25,6 +25,7 @@ import io.synod.cluster.HttpRole;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
+import io.synod.node.http.Request;
 import java.util.List;
 import java.util.Map;
 
@@ -103,6 +104,8 @@ public final class SubmitApi {
                     + "\"streams\":[\"booking-17\",\"show-3\"],\"headers\":{\"type\":\"Cancelled\"}}],"
                     + "\"if\":[{\"stream\":\"booking-17\",\"unchangedSince\":\"52:0\"}]}' {client}/api/appends")
             .parameter(KEY)
+            .parameter(text(HEADER, Request.LOG_HEADER,
+                    "The id of the log that the positions are of. It stands for logId if the body has none."))
             .body(
                     json(Shapes.Append.class,
                             "{'values':[{'value':'cancelled','streams':['booking-17','show-3'],"

@@ -249,16 +249,33 @@ public final class Request {
         return values.isEmpty() ? null : String.join(",", values);
     }
 
-    private @Nullable String inBody(String name) throws IOException {
+    private Map<String, BodyMember> members() throws IOException {
         if (members == null) {
             members = readMembers();
             names.requireUnderstood(Objects.requireNonNull(call), members.keySet());
         }
-        BodyMember value = members.get(name);
+        return members;
+    }
+
+    private @Nullable String inBody(String name) throws IOException {
+        BodyMember value = members().get(name);
         if (value != null && value.token().isStructStart()) {
             throw ProblemException.badRequest(name + " must be a text or a number");
         }
         return value == null || value.token() == JsonToken.VALUE_NULL ? inQuery(name) : value.text();
+    }
+
+    /**
+     * Refuses every name in the body or the query that the entry does not declare, even one that other calls take for
+     * harmless.
+     */
+    public void requireOnlyDeclared() throws IOException {
+        for (String name : Stream.concat(members().keySet().stream(), query().keySet().stream()).toList()) {
+            Parameter parameter = declared(name);
+            if (parameter == null || parameter.in() == Parameter.In.HEADER) {
+                throw ProblemException.badRequest("there is no parameter '" + shortened(name) + "' in " + call);
+            }
+        }
     }
 
     /** A body that is JSON is taken whatever its content type says, because {@code curl -d} calls it a form. */

@@ -2,6 +2,7 @@ package io.synod.node.learner;
 
 import io.synod.learner.Decided;
 import io.synod.learner.Delivered;
+import io.synod.learner.ErasureOutcome;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerNotice;
 import io.synod.learner.LearnerOutput;
@@ -41,6 +42,7 @@ final class LearnerOutputs implements OutputSink {
     private final DeliveredLog delivered;
     private final LearnerStore store;
     private final TrimRequests trims;
+    private final ErasureCalls erasures;
     private final ReadPoints reads;
     private final CatchUpClient catchUp;
     private final @Nullable CheckpointFetcher fetcher;
@@ -49,12 +51,14 @@ final class LearnerOutputs implements OutputSink {
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
+            ErasureCalls erasures,
             ReadPoints reads, CatchUpClient catchUp, @Nullable CheckpointFetcher fetcher, Logger log) {
         this.log = log;
         this.learner = learner;
         this.delivered = delivered;
         this.store = store;
         this.trims = trims;
+        this.erasures = erasures;
         this.reads = reads;
         this.catchUp = catchUp;
         this.fetcher = fetcher;
@@ -112,6 +116,7 @@ final class LearnerOutputs implements OutputSink {
                 }
             }
             case LearnerNotice notice -> accept(notice);
+            case ErasureOutcome outcome -> erasures.onOutcome(outcome);
             case TrimOutcome outcome -> {
                 log.info(
                         "Trim up to instance {}: {}; acceptors have trimmed up to {}, learners hold {}",

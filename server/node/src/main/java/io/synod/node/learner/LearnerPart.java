@@ -90,6 +90,7 @@ public final class LearnerPart implements RolePart {
     private final Consumers consumers;
     private final LogSummaries summaries;
     private final Trims trims;
+    private final ErasureCalls erasures;
     private final Backups backups;
     private final Eraser eraser;
     private final PeerServer peerServer;
@@ -148,6 +149,7 @@ public final class LearnerPart implements RolePart {
         TrimRequests trimRequests = new TrimRequests(role);
         this.trims = new Trims(loop, trimRequests, description.id(),
                 () -> core.node().memberships().newest().layout().learners(), excludeAfter);
+        this.erasures = new ErasureCalls(role, loop);
         this.backups = new Backups(description.cluster().name(), description.id(), description.learnerDirectory(), log,
                 store, checkpoints);
         this.eraser = new Eraser(role, loop, log, store, checkpoints, index, backups);
@@ -162,7 +164,7 @@ public final class LearnerPart implements RolePart {
                     role.diskNearlyFull(nearlyFull);
                     log.pause(nearlyFull ? Learner.DISK_NEARLY_FULL : null);
                 }));
-        this.outputs = new LearnerOutputs(role, log, store, trimRequests, readPoints, catchUp, fetcher,
+        this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, readPoints, catchUp, fetcher,
                 core.statusLog(LearnerOutputs.class));
         this.probe = new LearnerProbe(role, description.quorums());
     }
@@ -332,6 +334,10 @@ public final class LearnerPart implements RolePart {
 
     public Trims trims() {
         return trims;
+    }
+
+    public ErasureCalls erasures() {
+        return erasures;
     }
 
     public Backups backups() {

@@ -55,7 +55,7 @@ public final class ReadParameters {
         this.given = given;
     }
 
-    private static ProblemException wrong(String name, String value, String allowed) {
+    static ProblemException wrong(String name, String value, String allowed) {
         String shown = value.length() <= SHOWN_CHARS_MAX ? value : value.substring(0, SHOWN_CHARS_MAX) + "...";
         return ProblemException.badRequest(name + " is '" + shown + "'; must be " + allowed);
     }

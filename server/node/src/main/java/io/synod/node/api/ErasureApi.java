@@ -1,0 +1,108 @@
+package io.synod.node.api;
+
+import static io.synod.node.http.Call.Content.json;
+import static io.synod.node.http.Parameter.In.BODY;
+import static io.synod.node.http.Parameter.In.HEADER;
+import static io.synod.node.http.Parameter.In.PATH;
+import static io.synod.node.http.Parameter.number;
+import static io.synod.node.http.Parameter.text;
+import static io.synod.node.problem.ProblemType.BAD_REQUEST;
+import static io.synod.node.problem.ProblemType.NOT_DELIVERED;
+import static io.synod.node.problem.ProblemType.NOT_UPGRADED;
+import static io.synod.node.problem.ProblemType.NO_QUORUM;
+import static io.synod.node.problem.ProblemType.OTHER_LOG;
+import static io.synod.node.problem.ProblemType.OVERLOADED;
+import static io.synod.node.problem.ProblemType.STOPPED;
+import static io.synod.node.problem.ProblemType.UNAVAILABLE;
+import static io.synod.node.problem.ProblemType.UNKNOWN;
+import static io.synod.protocol.RoleType.LEARNER;
+
+import io.synod.node.http.Call;
+import io.synod.node.http.Call.Content;
+import io.synod.node.http.Request;
+import io.synod.node.reading.StreamErasures;
+import java.io.IOException;
+import java.util.List;
+
+/** The calls that erase a stream, and that say whether an erasure is complete. */
+final class ErasureApi {
+
+    private static final Content PROGRESS = json(StreamErasures.Progress.class,
+            "{'instance':61,'logId':'0a0b0c0d0e0f1011','complete':false,'missing':['acceptor 2','learner 2']}");
+    private static final String HAS_STOPPED = "This learner has stopped or is no member; ask another";
+    private static final String STOPPED_DETAIL = "this learner delivers no more: the store failed";
+
+    static final Call ERASE = new Call("POST", "/api/erasures", "eraseStream", "Erase a stream up to a position")
+            .at(LEARNER)
+            .describedAs("From protocol level 4 on. Answered when this learner has delivered the erasure. From then on"
+                    + " its readers get neither bytes nor headers of those values, through any of their streams."
+                    + " The members then remove them from their files. An erasure cannot be undone, and repeating it"
+                    + " is harmless. A body with any other member is refused. synod erase uses this call.")
+            .curl("curl -H 'Content-Type: application/json' -d '{\"stream\":\"user-17\"}' {learner}/api/erasures")
+            .parameter(text(BODY, "stream", "The name of one stream").required())
+            .parameter(text(BODY, "upTo",
+                    "The position of the last value to erase, as the list of streams gives it. Without it, all"
+                            + " values that were delivered anywhere before the call are erased")
+                    .with("pattern", "^[0-9]+:[0-9]+$"))
+            .parameter(text(BODY, "logId", "The log that the position is of; another log refuses the call"))
+            .parameter(text(HEADER, Request.LOG_HEADER, "Stands for logId if the body has none."))
+            .body(new Content(Call.JSON, null, "{'stream':'user-17','upTo':'52:0','logId':'0a0b0c0d0e0f1011'}"))
+            .answer(200, "The erasure is in the log",
+                    json(StreamErasures.Made.class,
+                            "{'instance':61,'logId':'0a0b0c0d0e0f1011','complete':false,"
+                                    + "'missing':['acceptor 0','learner 0'],'found':true}"))
+            .problem(400, "The stream is no name or is a prefix, or upTo is no position or lies beyond the log's end",
+                    "upTo is 99:0, but the log ends with instance 60; use the position that the list of streams or a"
+                            + " read gave",
+                    BAD_REQUEST)
+            .problem(409, "The position is of another log, or the log is below protocol level 4 (not-upgraded)",
+                    "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 1112131415161718",
+                    OTHER_LOG, NOT_UPGRADED)
+            .problem(429, "Too many erasures wait at this learner",
+                    "too many erasures wait at this learner. Nothing is erased; try again later.", OVERLOADED)
+            .problem(503, "This learner cannot find the end of the log; ask again, or ask another",
+                    "within 10000 ms only 1 of the 2 required acceptors told this learner what they accepted",
+                    NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
+            .problem(504, "Nobody knows: it may be decided",
+                    "this learner has not delivered the erasure: no leader had it decided within 10 s. It may be"
+                            + " decided, or may yet be; repeating the call is harmless.",
+                    UNKNOWN)
+            .handledBy(served -> request -> erase(new StreamErasures(served.learner()), request));
+
+    static final Call LATEST = new Call("GET", "/api/erasures/latest", "readLatestErasure",
+            "Ask whether the last erasure is complete")
+            .at(LEARNER)
+            .describedAs("About the last erasure that this learner has delivered, and all before it. Without one,"
+                    + " the instance is 0 and the answer is complete.")
+            .curl("curl {learner}/api/erasures/latest")
+            .answer(200, "How far the erasure has come", PROGRESS)
+            .problem(503, HAS_STOPPED, STOPPED_DETAIL, STOPPED)
+            .handledBy(served -> request -> request.json(new StreamErasures(served.learner()).latest()));
+
+    static final Call ONE = new Call("GET", "/api/erasures/{instance}", "readErasure",
+            "Ask whether an erasure is complete")
+            .at(LEARNER)
+            .describedAs("About all erasures up to the instance. A learner that has not delivered the instance yet is"
+                    + " itself among the missing. After its restart, or a change of members, a learner asks all"
+                    + " members again.")
+            .curl("curl {learner}/api/erasures/61")
+            .parameter(number(PATH, "instance", "The instance of the erasure.").with("minimum", 0).example(61))
+            .answer(200, "How far the erasure has come", PROGRESS)
+            .problem(400, "No such instance", "instance is 'x'; must be a whole number", BAD_REQUEST)
+            .problem(503, HAS_STOPPED, STOPPED_DETAIL, STOPPED)
+            .handledBy(served -> request -> request
+                    .json(new StreamErasures(served.learner()).progress(request.number("instance"))));
+
+    static final List<Call> ALL = List.of(ERASE, LATEST, ONE);
+
+    private ErasureApi() {}
+
+    private static void erase(StreamErasures erasures, Request request) throws IOException, InterruptedException {
+        String stream = request.text("stream");
+        // If a bound under another name were ignored, the whole stream would be erased.
+        request.requireOnlyDeclared();
+        String logId = request.find("logId");
+        request.json(erasures.erase(stream, request.find("upTo"), logId == null ? request.logInHeader() : logId,
+                request::audit));
+    }
+}

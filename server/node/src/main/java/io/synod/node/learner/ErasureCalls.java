@@ -1,0 +1,83 @@
+package io.synod.node.learner;
+
+import io.synod.learner.ErasureOutcome;
+import io.synod.learner.ErasureProgress;
+import io.synod.learner.Learner;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.runtime.EventLoop;
+import io.synod.runtime.LoopUnavailableException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Passes requests and questions about erasures from other threads to the learner, and the answers back. */
+public final class ErasureCalls {
+
+    /** A loop that is well answers long before this time. */
+    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+
+    private final Learner learner;
+    private final EventLoop loop;
+    private final AtomicLong numbers = new AtomicLong();
+    private final ConcurrentHashMap<Long, CompletableFuture<ErasureOutcome>> waiting = new ConcurrentHashMap<>();
+
+    ErasureCalls(Learner learner, EventLoop loop) {
+        this.learner = learner;
+        this.loop = loop;
+    }
+
+    /**
+     * Asks for an erasure and waits for the outcome.
+     *
+     * @param patience for how long the learner repeats the request
+     * @throws LoopUnavailableException if the loop does not take the request, so that nothing is erased
+     */
+    public ErasureOutcome erase(LogEntry.Erasure erasure, Duration patience) throws InterruptedException {
+        long number = numbers.incrementAndGet();
+        CompletableFuture<ErasureOutcome> outcome = new CompletableFuture<>();
+        waiting.put(number, outcome);
+        try {
+            if (!loop.execute((nowNanos, effects) -> learner.requestErasure(number, erasure,
+                    nowNanos + patience.toNanos(), nowNanos, effects))) {
+                throw new LoopUnavailableException(
+                        "the learner cannot take the request to erase: its queue is full, or its loop has ended");
+            }
+            return outcome.get(patience.toNanos() + LOOP_NANOS_MAX, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return new ErasureOutcome(number, ErasureOutcome.Kind.UNKNOWN, 0);
+        } finally {
+            waiting.remove(number);
+        }
+    }
+
+    /** Passes an outcome to the request that waits for it. The loop's thread calls it. */
+    void onOutcome(ErasureOutcome outcome) {
+        CompletableFuture<ErasureOutcome> asked = waiting.get(outcome.request());
+        if (asked != null) {
+            asked.complete(outcome);
+        }
+    }
+
+    /**
+     * Returns how far the erasures up to an instance have come.
+     *
+     * @throws LoopUnavailableException if the loop does not answer
+     */
+    public ErasureProgress progress(long instance) {
+        return loop.call((nowNanos, effects) -> learner.erasureProgress(instance, nowNanos), LOOP_NANOS_MAX);
+    }
+
+    /**
+     * Returns how far the last delivered erasure has come.
+     *
+     * @throws LoopUnavailableException if the loop does not answer
+     */
+    public ErasureProgress latest() {
+        return loop.call((nowNanos, effects) -> learner.erasureProgress(learner.logState().lastErasure(), nowNanos),
+                LOOP_NANOS_MAX);
+    }
+}
