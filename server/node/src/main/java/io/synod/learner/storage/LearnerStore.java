@@ -10,7 +10,7 @@ import io.synod.protocol.LogId;
 import io.synod.runtime.StorageState;
 import java.io.IOException;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ public interface LearnerStore extends AutoCloseable {
      * Returns the batches of the erasures that {@link #recover} found noted and not purged, by instance. None lies
      * beyond the last stored instance.
      */
-    NavigableMap<Long, Bytes> unfinishedErasures();
+    SortedMap<Long, Bytes> unfinishedErasures();
 
     /**
      * Replaces stored instances, and returns when reads see their new form. Instances that were cut meanwhile are left
