@@ -13,7 +13,9 @@ import io.synod.cli.shared.Sighting;
 import io.synod.cluster.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,12 +82,12 @@ public final class BackupCommand implements Callable<Integer> {
     private String backUp(BackupDirectory directory) throws IOException {
         ClusterFile file = cluster.read();
         Roster roster = cluster.roster(file);
-        Rest rest = new Rest(source(roster, directory), cluster.calls(file));
+        Rest rest = BackupSource.among(candidates(roster, directory), cluster.calls(file), this::say);
         Shape shape = roster.isTold()
                 ? new Shape(roster.members().stream().map(Sighting::node).toList(), roster.quorums())
                 : null;
         try (CommandLock _ = directory.lockToWrite();
-                LearnerCopy copy = new LearnerCopy(rest);
+                LearnerCopy copy = new LearnerCopy(rest, this::say);
                 OnSignal _ = OnSignal.undo(copy::close)) {
             directory.prepare();
             BackupNote note = gather(directory, copy, rest).shaped(shape);
@@ -103,8 +105,15 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
+    private List<Sighting> candidates(Roster roster, BackupDirectory directory) {
+        Sighting preferred = preferred(roster, directory);
+        Stream<Sighting> others = roster.learners().stream()
+                .filter(one -> learner == null && !one.equals(preferred) && roster.serves(one));
+        return Stream.concat(Stream.of(preferred), others).toList();
+    }
+
     /** Chooses the learner to copy. The former backup's learner comes first, because its files can be used again. */
-    private Sighting source(Roster roster, BackupDirectory directory) {
+    private Sighting preferred(Roster roster, BackupDirectory directory) {
         Integer former;
         try {
             former = learner == null ? directory.formerLearner() : null;

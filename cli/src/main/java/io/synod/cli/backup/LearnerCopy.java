@@ -2,8 +2,10 @@ package io.synod.cli.backup;
 
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Rest;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,15 +30,23 @@ final class LearnerCopy implements AutoCloseable {
     private static final Duration COPY_MAX = Duration.ofHours(1);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
     private static final List<Integer> REFUSED = List.of(401, 403, 409);
+    /** A learner that is erasing values holds each request for some seconds before it refuses. */
+    private static final int TRIES_MAX = 10;
+    private static final long PAUSE_MILLIS = 100;
 
     private final Rest rest;
+    private final Consumer<String> say;
     private final String name = UUID.randomUUID().toString();
     private volatile boolean asked;
     private long travelled;
 
-    /** @param rest calls the learner */
-    LearnerCopy(Rest rest) {
+    /**
+     * @param rest calls the learner
+     * @param say receives the reason for which the learner is asked again
+     */
+    LearnerCopy(Rest rest, Consumer<String> say) {
         this.rest = rest;
+        this.say = say;
     }
 
     /**
@@ -48,7 +59,7 @@ final class LearnerCopy implements AutoCloseable {
             // This short call notices a halted learner long before the next call would time out.
             rest.get("/actuator/health/liveness", ANSWER_MAX);
             asked = true;
-            Rest.Answer answer = rest.post(ENDPOINT, "{\"copy\":\"" + name + "\"}", COPY_MAX);
+            Rest.Answer answer = ask();
             if (answer.isOk()) {
                 return note(answer.body());
             }
@@ -57,6 +68,22 @@ final class LearnerCopy implements AutoCloseable {
                     rest.name() + " makes no copy: " + answer.problem());
         } catch (IOException e) {
             throw rest.unreachable(e);
+        }
+    }
+
+    /** Another learner would not help, since all learners carry out an erasure at the same time. */
+    private Rest.Answer ask() throws IOException {
+        String said = "";
+        for (int tries = 1;; tries++) {
+            Rest.Answer answer = rest.post(ENDPOINT, "{\"copy\":\"" + name + "\"}", COPY_MAX);
+            if (answer.status() != HttpURLConnection.HTTP_UNAVAILABLE || tries == TRIES_MAX) {
+                return answer;
+            }
+            if (!answer.problem().equals(said)) {
+                said = answer.problem();
+                say.accept(rest.name() + " makes no copy yet, and is asked again: " + said);
+            }
+            Pause.millis(PAUSE_MILLIS);
         }
     }
 

@@ -385,6 +385,23 @@ class BackupCommandTests {
     }
 
     @Test
+    void aLearnerThatIsErasingIsAskedAgainButNotForever() throws IOException {
+        learner.files.put(SORTED, "instances 1 to ...");
+        learner.erasing.set(10);
+        Result refused = backup();
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.err()).contains("makes no copy: an erasure is being carried out");
+        assertThat(held(target())).isEqualTo(former);
+
+        learner.erasing.set(2);
+        Result result = backup();
+        assertThat(result.exit()).isZero();
+        assertThat(result.err()).containsOnlyOnce("is asked again: an erasure is being carried out");
+        assertThat(held(target())).isEqualTo(learner.files);
+        assertThat(entries()).containsExactly("backup.lock", "learner");
+    }
+
+    @Test
     void verifyMakesNothingWhereThereIsNoBackup() {
         Result result = verify(directory.resolve("nothing"));
         assertThat(result.exit()).isEqualTo(2);

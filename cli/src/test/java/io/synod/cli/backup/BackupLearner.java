@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,6 +40,10 @@ final class BackupLearner implements AutoCloseable {
     volatile boolean checks = true;
     /** Is given each file's content before it is sent. */
     volatile UnaryOperator<String> sending = UnaryOperator.identity();
+    /** How many of the next requests for a copy are refused because of an erasure. */
+    final AtomicInteger erasing = new AtomicInteger();
+    /** Whether it cannot confirm that it has delivered all that was acknowledged. */
+    volatile boolean lags;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
@@ -46,6 +51,8 @@ final class BackupLearner implements AutoCloseable {
     BackupLearner() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(ENDPOINT, this::answer);
+        server.createContext("/api/position", exchange -> send(exchange, lags ? 503 : 200,
+                lags ? "{\"detail\":\"no quorum answered\"}" : "{}"));
         server.setExecutor(threads);
         server.start();
     }
@@ -55,11 +62,19 @@ final class BackupLearner implements AutoCloseable {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
+        if (erasing.getAndUpdate(count -> Math.max(0, count - 1)) > 0) {
+            send(exchange, 503, "{\"detail\":\"an erasure is being carried out\"}");
+            return;
+        }
         String body = exchange.getRequestMethod().equals("POST")
                 ? post(JSON.readTree(exchange.getRequestBody().readAllBytes()))
                 : get(exchange);
+        send(exchange, body.isEmpty() ? 404 : 200, body);
+    }
+
+    private static void send(HttpExchange exchange, int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(body.isEmpty() ? 404 : 200, body.isEmpty() ? -1 : bytes.length);
+        exchange.sendResponseHeaders(status, body.isEmpty() ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
     }

@@ -1,0 +1,67 @@
+package io.synod.cli.backup;
+
+import io.synod.cli.shared.Rest;
+import io.synod.cli.shared.Sighting;
+import io.synod.cluster.ServiceCalls;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the learner from which a backup is taken. A learner that lags may not have delivered an erasure that was
+ * acknowledged, and its copy would hold the erased bytes. So a learner is first asked to catch up.
+ */
+final class BackupSource {
+
+    private static final String READ_POINT = "/api/position?wait=5000";
+    private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
+
+    private BackupSource() {}
+
+    /**
+     * Returns the first candidate that has delivered all that was acknowledged before the call. If none confirms that,
+     * it returns the first candidate and warns, because a cluster without a quorum needs a backup most of all.
+     *
+     * @param candidates at least one learner, the preferred one first
+     * @param say receives the reason for which a learner is passed over, and the warning
+     */
+    static Rest among(List<Sighting> candidates, ServiceCalls calls, Consumer<String> say) {
+        Rest preferred = new Rest(candidates.getFirst(), calls);
+        String why;
+        try {
+            why = whyBehind(preferred);
+        } catch (IOException e) {
+            throw preferred.unreachable(e);
+        }
+        if (why == null) {
+            return preferred;
+        }
+        say.accept(preferred.name() + " may be behind: " + why);
+        for (Sighting candidate : candidates.subList(1, candidates.size())) {
+            Rest other = new Rest(candidate, calls);
+            if (isCurrent(other)) {
+                say.accept("the backup comes from " + other.name() + " instead");
+                return other;
+            }
+        }
+        say.accept("the backup may lack the latest values, and may hold values that were erased lately");
+        return preferred;
+    }
+
+    private static boolean isCurrent(Rest learner) {
+        try {
+            return learner.get(READ_POINT, ANSWER_MAX).isOk();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns null also for a refusal of the token or of the call, which the request for the copy reports better. */
+    private static @Nullable String whyBehind(Rest learner) throws IOException {
+        Rest.Answer answer = learner.get(READ_POINT, ANSWER_MAX);
+        return answer.status() == HttpURLConnection.HTTP_UNAVAILABLE ? answer.problem() : null;
+    }
+}
