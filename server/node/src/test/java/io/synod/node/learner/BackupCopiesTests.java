@@ -32,6 +32,19 @@ class BackupCopiesTests {
     }
 
     @Test
+    void aCopyFromBeforeAnErasureDelaysItOnlyWhileABackupUsesTheCopy() throws IOException {
+        BackupCopies copies = open();
+        Path before = copies.begin("before", () -> 40);
+        Path after = copies.begin("after", () -> 50);
+        assertThat(copies.dropFromBefore(50)).isEqualTo(40);
+        assertThat(before).exists();
+        nanos.addAndGet(BackupCopies.UNUSED_DURING_ERASURE_MAX.toNanos() + 1);
+        assertThat(copies.dropFromBefore(50)).isEqualTo(Long.MAX_VALUE);
+        assertThat(before).doesNotExist();
+        assertThat(after).exists();
+    }
+
+    @Test
     void aCopyThatNobodyUsesGoesWhenALaterOneBegins() throws IOException {
         BackupCopies copies = open();
         Path slow = copies.begin("slow", () -> 0);
