@@ -5,6 +5,7 @@ import socket
 import threading
 from collections.abc import Callable
 from contextlib import suppress
+from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from time import monotonic
 from typing import Any, Literal
@@ -44,6 +45,9 @@ class MockLog:
         self.first = 1
         self.last = 1
         self.value_chars_max = 1 << 20
+        self.time = datetime(2026, 1, 1, tzinfo=UTC)
+        """The time that the next appends get."""
+        self._times: dict[int, datetime] = {}
         self.entries: list[Json] = []
         self.appends: list[Json] = []
         self.keys: dict[str, tuple[int, Json]] = {}
@@ -95,7 +99,9 @@ class MockLog:
             self.last += 1
             self.keys[key] = self.last, append
             self.appends.append(append)
-            self.entries += [{**one, "instance": self.last, "index": i} for i, one in enumerate(append["values"])]
+            self._times[self.last] = self.time
+            stamp = {"instance": self.last, "time": self.time.isoformat()}
+            self.entries += [{**one, **stamp, "index": i} for i, one in enumerate(append["values"])]
             self.consumers |= {move["consumer"]: move["to"] for move in append.get("moves", [])}
             self.changed.notify_all()
             return {"instance": self.last, "index": 0}
@@ -120,7 +126,7 @@ class MockLog:
     def page(self, query: dict[str, list[str]], frozen_at: int | None) -> Json:
         """A page has three values at most, so that a short read has several."""
         with self.changed:
-            start = (self.first, 0) if query["from"] == ["earliest"] else _place(query["from"][0])
+            start, is_complete = self._start(query["from"][0])
             if self._is_other(query.get("log", [self.id])[0], start):
                 return {"problem": "other-log"}
             if start[0] < self.first:
@@ -133,7 +139,18 @@ class MockLog:
             values = self.changed.wait_for(found, int(query["wait"][0]) / 1_000)
             last = frozen_at or self.last
             after = (values[3]["instance"], values[3]["index"]) if len(values) > 3 else max(start, (last + 1, 0))
-            return {"logId": self.id, "values": values[:3], "next": f"{after[0]}:{after[1]}", "lastInstance": last}
+            ends = {"next": f"{after[0]}:{after[1]}", "firstInstance": self.first, "lastInstance": last}
+            return {"logId": self.id, "values": values[:3], "complete": is_complete, **ends}
+
+    def _start(self, text: str) -> tuple[Place, bool]:
+        """Returns where a page begins, and whether all that was asked for is retained."""
+        if text == "earliest":
+            return (self.first, 0), self.first == 1
+        if "T" not in text:
+            return _place(text), True
+        since = datetime.fromisoformat(text)
+        instance = min((one for one, time in self._times.items() if time >= since), default=self.last + 1)
+        return (max(instance, self.first), 0), instance >= self.first
 
 
 class MockHost(ThreadingHTTPServer):

@@ -9,7 +9,7 @@ from ._cluster import ClosedError, logger
 from ._errors import UnavailableError
 from ._history import Entry, Page, decode
 from ._position import Position, instance_of
-from ._reader import Reader, Start, check_start
+from ._reader import Reader, Start, TimeGate, check_start
 from ._session import Session
 
 T = TypeVar("T")
@@ -34,6 +34,7 @@ class Following(Generic[T]):
         self._reader = Reader(session.cluster, streams, lambda: self.is_closed)
         self._on_current = on_current
         self._start = start
+        self._gate = TimeGate(start)
         self._end: Position | None = None
         self._values: deque[dict[str, Any]] = deque()
         self._page: Page | None = None
@@ -80,7 +81,7 @@ class Following(Generic[T]):
 
     async def _fetch(self) -> None:
         try:
-            page = await self._session.bridge.run(self._next_page())
+            page = self._gate.admit(await self._session.bridge.run(self._next_page()))
         except ClosedError:
             return
         except UnavailableError as error:

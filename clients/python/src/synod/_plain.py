@@ -141,9 +141,9 @@ class Receipt:
 class Stream(Generic[T]):
     """Some streams of a log, from `Log.stream`.
 
-    `start` is a position, `"earliest"` for the oldest value that is retained, or `"latest"` for the end of the log
-    at the first request. Without it a read begins with the log, and raises `LogGoneError` if retention has dropped any
-    part of the log.
+    `start` is a position, a `datetime` with a time zone, `"earliest"` for the oldest value that is retained, or
+    `"latest"` for the end of the log at the first request. Without it a read begins with the log, and raises
+    `LogGoneError` if retention has dropped any part of the log.
     """
 
     def __init__(self, session: Session[T], names: tuple[str, ...]) -> None:

@@ -1,22 +1,55 @@
 """Reads pages of the log from whichever learner has them. The coroutines run on the cluster's event loop."""
 
 from collections.abc import Callable
+from dataclasses import replace
+from datetime import UTC, datetime
 from typing import Any, Literal, TypeAlias
 
 from ._cluster import HEDGE_SECONDS, Cluster
-from ._errors import HostError, InvalidRequestError
+from ._errors import HostError, InvalidRequestError, LogGoneError
 from ._history import Page, StreamPage, decode_streams
 from ._position import Position, instance_of, place_of, position_at
 
-Start: TypeAlias = Position | Literal["earliest", "latest"] | None
+Start: TypeAlias = Position | datetime | Literal["earliest", "latest"] | None
 
 _PAGE_VALUES = 2_000
 _POSITION_QUERY = {"wait": 3_000}
 
 
 def check_start(start: Start) -> None:
-    if not isinstance(start, Position) and start not in (None, "earliest", "latest"):
-        raise InvalidRequestError(f"start is {start!r}; it must be a Position, 'earliest', 'latest' or None")
+    if isinstance(start, datetime):
+        if start.utcoffset() is None:
+            raise InvalidRequestError(f"start is {start}, which has no time zone; astimezone() gives it the local one")
+    elif not isinstance(start, Position) and start not in (None, "earliest", "latest"):
+        raise InvalidRequestError(
+            f"start is {start!r}; it must be a Position, a datetime, 'earliest', 'latest' or None"
+        )
+
+
+def _log_time(time: datetime) -> datetime:
+    """Rounds down to the millisecond, as the log does, so that no value that was appended after `time` is missed."""
+    utc = time.astimezone(UTC)
+    return utc.replace(microsecond=utc.microsecond // 1_000 * 1_000)
+
+
+class TimeGate:
+    """Leaves out the values before a starting time that had not come yet, since a position does not remember the time.
+
+    After that time it leaves out nothing, so that a clock that is set back makes no hole.
+    """
+
+    def __init__(self, start: Start) -> None:
+        self._awaited = _log_time(start) if isinstance(start, datetime) else None
+
+    def admit(self, page: Page) -> Page:
+        return page if self._awaited is None else replace(page, values=list(filter(self._admits, page.values)))
+
+    def _admits(self, raw: dict[str, Any]) -> bool:
+        if self._awaited is not None and "time" in raw:
+            if datetime.fromisoformat(raw["time"]) < self._awaited:
+                return False
+            self._awaited = None
+        return True
 
 
 class Reader:
@@ -69,7 +102,10 @@ class Reader:
             # Naming the first position makes a learner refuse the read if it has dropped anything.
             start = Position(end.log, 1, 0) if start is None else end
         query: dict[str, Any] = {"stream": self._streams, "limit": _PAGE_VALUES, "wait": int(wait_seconds * 1_000)}
-        query |= {"from": place_of(start), "log": start.log} if isinstance(start, Position) else {"from": start}
+        if isinstance(start, Position):
+            query |= {"from": place_of(start), "log": start.log}
+        else:
+            query["from"] = _log_time(start).isoformat() if isinstance(start, datetime) else start
 
         async def attempt(host: str) -> Page:
             page = await self._cluster.get(host, "/api/values", query)
@@ -81,6 +117,11 @@ class Reader:
                     raise HostError("it is changing to another log")
             elif page["lastInstance"] + 1 < instance_of(end):
                 raise HostError("it is behind")
+            if isinstance(start, datetime) and not page["complete"]:
+                raise LogGoneError(
+                    f"retention has dropped the log before instance {page['firstInstance']}, so values since {start}"
+                    " may be missing; the start 'earliest' reads what is left"
+                )
             return Page(page["values"], position_at(page["logId"], page["next"]), page["lastInstance"])
 
         return await self._cluster.ask(
@@ -94,9 +135,10 @@ class Reader:
     async def read(self, start: Start) -> list[Page]:
         """Returns one or more pages, which together reach from `start` to the present."""
         end = await self.end()
+        gate = TimeGate(start)
         pages: list[Page] = []
         while True:
-            pages.append(await self.page(start, end))
+            pages.append(gate.admit(await self.page(start, end)))
             start = pages[-1].next
             if start.log != end.log:
                 end = await self.end()
