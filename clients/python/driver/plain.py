@@ -43,6 +43,16 @@ def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
             return lambda: str(log.stream().read("latest").next), None
         case "read":
             return lambda: wire.history_json(log.stream(*request["streams"]).read(wire.start_of(request))), None
+        case "list":
+            return lambda: wire.page_json(
+                log.list_streams(request["prefix"], after=request["after"], limit=request["limit"])
+            ), None
+        case "erase":
+            return lambda: wire.erasure_json(log.erase(request["stream"], wire.up_to_of(request))), None
+        case "erasure":
+            return lambda: wire.erasure_json(log.erasure(synod.Position.parse(request["position"]))), None
+        case "awaitErasure":
+            return lambda: wire.erasure_json(log.await_erasure(synod.Position.parse(request["position"]))), None
         case "count":
             return lambda: str(log.stream(request["stream"]).update(wire.count)), None
         case "follow":

@@ -47,6 +47,10 @@ def start_of(request: Request) -> synod.Position | None:
     return None if request["from"] is None else synod.Position.parse(request["from"])
 
 
+def up_to_of(request: Request) -> synod.Position | None:
+    return None if request["upTo"] is None else synod.Position.parse(request["upTo"])
+
+
 def values_of(append: Request) -> list[synod.Value[Any]]:
     return [synod.Value(value["value"], value["streams"], value["headers"]) for value in append["values"]]
 
@@ -64,7 +68,18 @@ def copy(request: Request, entry: synod.Entry[Any]) -> synod.Append[Any]:
 
 
 def entry_json(entry: synod.Entry[Any]) -> dict[str, object]:
-    return {"position": str(entry.position), "value": entry.value, "streams": entry.streams, "headers": entry.headers}
+    content: dict[str, object] = {"erased": True} if entry.erased else {"value": entry.value}
+    return {"position": str(entry.position), "streams": entry.streams, "headers": entry.headers, **content}
+
+
+def page_json(page: synod.StreamPage) -> dict[str, object]:
+    streams = [{"name": stream.name, "position": str(stream.position)} for stream in page.streams]
+    return {"streams": streams, "next": page.next}
+
+
+def erasure_json(erasure: synod.Erasure) -> dict[str, object]:
+    state = {"isComplete": erasure.is_complete, "missing": erasure.missing, "found": erasure.found}
+    return {"position": str(erasure.position), **state}
 
 
 def history_json(history: synod.History[Any]) -> dict[str, object]:

@@ -37,6 +37,16 @@ async def make(request: Request) -> object:
             return str((await log.stream().read("latest")).next)
         case "read":
             return wire.history_json(await log.stream(*request["streams"]).read(wire.start_of(request)))
+        case "list":
+            return wire.page_json(
+                await log.list_streams(request["prefix"], after=request["after"], limit=request["limit"])
+            )
+        case "erase":
+            return wire.erasure_json(await log.erase(request["stream"], wire.up_to_of(request)))
+        case "erasure":
+            return wire.erasure_json(await log.erasure(synod.Position.parse(request["position"])))
+        case "awaitErasure":
+            return wire.erasure_json(await log.await_erasure(synod.Position.parse(request["position"])))
         case "count":
             return str(await log.stream(request["stream"]).update(wire.count))
         case "follow":

@@ -52,6 +52,8 @@ class MockLog:
         self.appends: list[Json] = []
         self.keys: dict[str, tuple[int, Json]] = {}
         self.consumers: dict[str, str] = {}
+        self.missing: list[str] = []
+        """The members that have not finished the erasures."""
         self._kept = 0
 
     def values(self) -> list[Any]:
@@ -80,6 +82,19 @@ class MockLog:
             "lastInstance": last,
             "complete": self.first == 1,
         }
+
+    def erase(self, request: Json) -> Json:
+        with self.changed:
+            self.last += 1
+            entries = self._select([request["stream"]], (0, 0))
+            for entry in entries:
+                if (entry["instance"], entry["index"]) <= _place(request.get("upTo", f"{self.last}:0")):
+                    entry.pop("headers", None)
+                    entry.update(erased=True, value="")
+            return self.erasure(self.last) | {"found": bool(entries)}
+
+    def erasure(self, instance: int) -> Json:
+        return {"instance": instance, "logId": self.id, "complete": not self.missing, "missing": self.missing}
 
     def _is_other(self, log: str, place: Place) -> bool:
         return log != self.id and (log != FIRST_LOG or place > (self._kept + 1, 0))
@@ -134,6 +149,7 @@ class MockLog:
 
             def found() -> list[Json]:
                 selected = self._select(query.get("stream", []), start)
+                selected = [entry for entry in selected if "stream" not in query or "erased" not in entry]
                 return [entry for entry in selected if frozen_at is None or entry["instance"] <= frozen_at]
 
             values = self.changed.wait_for(found, int(query["wait"][0]) / 1_000)
@@ -171,6 +187,8 @@ class MockHost(ThreadingHTTPServer):
         """A host of a version before 0.4.0 does not name the log in an outcome."""
         self.frame_bytes_max = 4 << 20
         self.frames = 0
+        self.held_erasures: list[Json] | None = None
+        """If present, it takes the erasures that arrive, and their outcome is unknown."""
         self.running = threading.Event()
         self.running.set()
         self.has_quorum = threading.Event()
@@ -248,6 +266,13 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer(log.page(parse_qs(url.query), host.frozen_at))
         elif url.path == "/api/streams" and host.serves_reads:
             self._answer(log.streams(parse_qs(url.query, keep_blank_values=True), host.frozen_at))
+        elif url.path == "/api/erasures" and host.held_erasures is not None:
+            host.held_erasures.append(json.loads(body))
+            self._answer({"problem": "unknown"})
+        elif url.path == "/api/erasures":
+            self._answer(log.erase(json.loads(body)))
+        elif url.path.startswith("/api/erasures/"):
+            self._answer(log.erasure(int(url.path.rpartition("/")[2])))
         elif url.path == "/api/consumers" and host.serves_reads:
             consumers = [{"name": name, "position": place} for name, place in log.consumers.items()]
             self._answer({"logId": log.id, "consumers": consumers})

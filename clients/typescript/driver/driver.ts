@@ -12,6 +12,9 @@ type Request = { id: number; url: string; timeoutMillis: number; codec: keyof ty
   | { call: 'append'; appends: Append[] }
   | { call: 'position' }
   | { call: 'read' | 'follow'; streams: string[]; from: string | null }
+  | { call: 'list'; prefix: string; after: string | null; limit: number }
+  | { call: 'erase'; stream: string; upTo: string | null }
+  | { call: 'erasure' | 'awaitErasure'; position: string }
   | { call: 'count'; stream: string }
   | { call: 'forEach'; consumer: string; stream: string }
   | { call: 'process'; consumer: string; stream: string; to: string }
@@ -35,8 +38,9 @@ function errorJson(error: unknown): object {
     : { error: 'Untyped', message: error instanceof Error ? error.stack : String(error) };
 }
 
-function entryJson({ position, value, streams, headers }: Entry<unknown>): object {
-  return { position, value, streams, headers };
+function entryJson(entry: Entry<unknown>): object {
+  const { position, streams, headers } = entry;
+  return { position, streams, headers, ...entry.erased ? { erased: true } : { value: entry.value } };
 }
 
 function logOf({ url, timeoutMillis, codec }: Request): Promise<Log<unknown>> {
@@ -70,6 +74,14 @@ async function make(request: Request, signal: AbortSignal): Promise<unknown> {
       const { entries, next } = await log.stream(...request.streams).read({ from });
       return { entries: entries.map(entryJson), next };
     }
+    case 'list':
+      return log.listStreams({ prefix: request.prefix, after: request.after ?? undefined, limit: request.limit });
+    case 'erase':
+      return log.erase(request.stream, request.upTo === null ? undefined : Position.parse(request.upTo));
+    case 'erasure':
+      return log.erasure(Position.parse(request.position));
+    case 'awaitErasure':
+      return log.awaitErasure(Position.parse(request.position));
     case 'count':
       return log.stream(request.stream).update(({ values }) => [String(values.length)]);
     case 'follow': {

@@ -6,6 +6,7 @@ export type { Codec } from './codec.js';
 export type { ConsumeOptions, Consumer, Result, Step } from './consumer.js';
 export type { Start } from './cursor.js';
 export type { Entry } from './entry.js';
+export type { AwaitErasureOptions, Erasure, ErasureOptions, NewErasure } from './erasure.js';
 export {
   AuthError, ConflictError, DecodeError, InvalidRequestError, LogGoneError, NotSubmittedError, OtherLogError,
   SynodError, UnavailableError, UnknownOutcomeError,

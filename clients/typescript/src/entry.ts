@@ -5,7 +5,10 @@ import { Position } from './position.js';
 
 /** A value of the log, with what the log knows about it. */
 export interface Entry<T> {
+  /** Reading it throws a `DecodeError` if the value is erased. */
   readonly value: T;
+  /** Only a reader of the whole log gets an erased value. It has no headers. */
+  readonly erased: boolean;
   readonly position: Position;
   /** The log's time of the append; undefined if the log recorded none. */
   readonly time: Date | undefined;
@@ -19,6 +22,7 @@ export interface RawEntry {
   readonly index: number;
   readonly value: string;
   readonly encoding?: 'base64';
+  readonly erased?: true;
   readonly time?: string;
   readonly streams?: string[];
   readonly headers?: Record<string, string>;
@@ -28,14 +32,21 @@ const utf8 = new TextEncoder();
 
 export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry): Entry<T> {
   const position = Position.of(log, raw.instance, raw.index);
-  try {
-    return {
-      value: codec.decode(raw.encoding === undefined ? utf8.encode(raw.value) : fromBase64(raw.value)),
-      position,
-      time: raw.time === undefined ? undefined : new Date(raw.time),
-      streams: raw.streams ?? [],
-      headers: raw.headers ?? {},
+  const time = raw.time === undefined ? undefined : new Date(raw.time);
+  const { streams = [], headers = {} } = raw;
+  if (raw.erased) {
+    const entry = {
+      get value(): never {
+        throw new DecodeError(`the value at ${position.toString()} is erased; check entry.erased first`, position);
+      },
+      erased: true, position, time, streams, headers,
     };
+    // Otherwise JSON.stringify and a copy of the entry would throw too.
+    return Object.defineProperty(entry, 'value', { enumerable: false });
+  }
+  try {
+    const value = codec.decode(raw.encoding === undefined ? utf8.encode(raw.value) : fromBase64(raw.value));
+    return { value, erased: false, position, time, streams, headers };
   } catch (cause) {
     throw new DecodeError(`the value at ${position.toString()} cannot be decoded: ${messageOf(cause)}`, position,
       { cause });

@@ -4,6 +4,9 @@ import { Appender } from './appender.js';
 import { Cluster } from './cluster.js';
 import { type Codec, json } from './codec.js';
 import { Consumer } from './consumer.js';
+import {
+  awaitErasure, type AwaitErasureOptions, erase, type Erasure, erasure, type ErasureOptions, type NewErasure,
+} from './erasure.js';
 import { InvalidRequestError } from './errors.js';
 import type { Position } from './position.js';
 import { NoSuchServiceError } from './problems.js';
@@ -103,6 +106,36 @@ export class Log<T> {
    */
   listStreams(options: ListOptions = {}): Promise<StreamPage> {
     return listStreams(this.#cluster, options);
+  }
+
+  /**
+   * Erases the values of a stream for good, in all their streams. It needs an operator's token, and resolves once the
+   * erasure is in the log. The members remove the bytes afterwards; see {@link awaitErasure}.
+   *
+   * @param upTo the last value to erase. The default is all that was acknowledged to any client before the call
+   * @throws UnknownOutcomeError if the erasure may be in the log. Repeating it with the same `upTo` does no harm
+   * @throws AuthError, InvalidRequestError, OtherLogError, UnavailableError
+   */
+  erase(stream: string, upTo?: Position, options: ErasureOptions = {}): Promise<NewErasure> {
+    return erase(this.#cluster, stream, upTo, options);
+  }
+
+  /**
+   * Returns how far the members have got with the erasure at a position.
+   *
+   * @throws OtherLogError after a restore or a recovery, which may have lost the erasure
+   */
+  erasure(position: Position, options: ErasureOptions = {}): Promise<Erasure> {
+    return erasure(this.#cluster, position, options);
+  }
+
+  /**
+   * Like {@link erasure}, but resolves only once the erasure is complete.
+   *
+   * @throws UnavailableError that names the missing members, when the timeout has passed. The erasure goes on
+   */
+  awaitErasure(position: Position, options: AwaitErasureOptions = {}): Promise<Erasure> {
+    return awaitErasure(this.#cluster, position, options);
   }
 
   /** Returns the consumer of that name. It reads the streams that {@link stream} would select. */

@@ -16,6 +16,7 @@ export interface History<T> {
   /** The names that were read. */
   readonly streams: readonly string[];
   readonly entries: readonly Entry<T>[];
+  /** The values of the entries that are not erased. */
   readonly values: readonly T[];
   /** The position up to which the log was searched. A later read can continue there. */
   readonly next: Position;
@@ -109,7 +110,8 @@ export class Stream<T> {
   }
 
   #history(entries: readonly Entry<T>[], next: Position): History<T> {
-    return { streams: this.names, entries, values: entries.map(({ value }) => value), next };
+    const values = entries.filter(({ erased }) => !erased).map(({ value }) => value);
+    return { streams: this.names, entries, values, next };
   }
 }
 

@@ -13,6 +13,7 @@ export interface Append {
   moves?: { consumer: string; from: string | null; to: string }[];
   log?: string;
 }
+interface Erase { stream: string; upTo?: string }
 type Refusal = { problem: string } & Record<string, unknown>;
 
 function placeOf(text: string): Place {
@@ -26,7 +27,9 @@ const isAtOrAfter = (a: Place, b: Place) => (a.instance - b.instance || a.index 
 export class MockLog extends EventEmitter {
   id = 'aaaaaaaaaaaaaaaa';
   last = 1;
-  entries: (Value & Place)[] = [];
+  entries: (Value & Place & { erased?: true })[] = [];
+  /** The members that have not finished the erasures. */
+  missing: string[] = [];
   readonly consumers = new Map<string, string>();
   moves = 0;
   readonly #keys = new Map<string, { place: Place; body: string }>();
@@ -77,6 +80,17 @@ export class MockLog extends EventEmitter {
     return place;
   }
 
+  erase({ stream, upTo = `${this.last + 1}:0` }: Erase): object {
+    const ofStream = this.entries.filter(({ streams }) => streams?.includes(stream));
+    ofStream.filter((entry) => isAtOrAfter(placeOf(upTo), entry))
+      .forEach((entry) => Object.assign(entry, { erased: true, value: '', headers: undefined }));
+    return { ...this.erasure(++this.last), found: ofStream.length > 0 };
+  }
+
+  erasure(instance: number): object {
+    return { instance, logId: this.id, complete: this.missing.length === 0, missing: this.missing };
+  }
+
   /** Appends as another client would. */
   add(value: unknown, ...streams: string[]): void {
     this.append({ values: [{ value: JSON.stringify(value), streams }] }, `other:${this.id}:${this.last}`);
@@ -97,6 +111,8 @@ export class MockHost {
   isOutdated = false;
   /** How many handshakes a hung host has left unanswered, and the client has not given up. */
   handshakes = 0;
+  /** If present, it takes the erasures that arrive, and they get no answer. */
+  heldErasures: Erase[] | undefined;
   first = 1;
   pageValues = 1000;
   /** Takes the place of the log's answer to an append; undefined sends no answer. */
@@ -168,7 +184,13 @@ export class MockHost {
 
   async #answer(request: http.IncomingMessage): Promise<object | undefined> {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost');
+    if (pathname.startsWith('/api/erasures/')) return this.log.erasure(Number(pathname.split('/').at(-1)));
     switch (pathname) {
+      case '/api/erasures': {
+        const erase = JSON.parse(Buffer.concat(await request.toArray() as Buffer[]).toString()) as Erase;
+        this.heldErasures?.push(erase);
+        return this.heldErasures ? undefined : this.log.erase(erase);
+      }
       case '/api/position':
         return this.cutOffAt === undefined ? { log: this.log.id, instance: this.log.last } : undefined;
       case '/api/consumers': {
@@ -217,7 +239,7 @@ export class MockHost {
     if (from.instance < this.first) return { problem: 'gone' };
     const names = query.getAll('stream');
     const found = this.log.entries.filter((entry) => isAtOrAfter(entry, from) && entry.instance <= last
-      && (names.length === 0 || names.some((name) => entry.streams?.includes(name))));
+      && (names.length === 0 || names.some((name) => !entry.erased && entry.streams?.includes(name))));
     const more = found[this.pageValues];
     return {
       logId: this.log.id,

@@ -3,6 +3,7 @@
 from . import aio
 from ._append import Append, Value
 from ._codec import BYTES, JSON, TEXT, Codec
+from ._erasure import Erasure
 from ._errors import (
     AuthError,
     Conflict,
@@ -32,6 +33,7 @@ __all__ = [
     "Consumer",
     "DecodeError",
     "Entry",
+    "Erasure",
     "Follower",
     "History",
     "InvalidRequestError",

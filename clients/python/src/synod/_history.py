@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, TypeVar, cast
 
 from ._codec import Codec
 from ._errors import DecodeError
@@ -18,12 +18,21 @@ T = TypeVar("T")
 class Entry(Generic[T]):
     """A value of the log, with its position and its labels."""
 
-    value: T
+    _value: T | None
     position: Position
     streams: tuple[str, ...]
     headers: Mapping[str, str]
     time: datetime | None
     """The log's time at the value, in UTC, if the log has recorded one."""
+    erased: bool = False
+    """Only a reader of the whole log gets an erased value. It has no headers."""
+
+    @property
+    def value(self) -> T:
+        """The decoded value. Raises `DecodeError` if the value is erased."""
+        if self.erased:
+            raise _undecodable(self.position, "it is erased; check entry.erased first")
+        return cast(T, self._value)
 
 
 @dataclass(frozen=True)
@@ -38,8 +47,8 @@ class History(Generic[T]):
 
     @cached_property
     def values(self) -> list[T]:
-        """The values of `entries`."""
-        return [entry.value for entry in self.entries]
+        """The values of the entries that are not erased."""
+        return [entry.value for entry in self.entries if not entry.erased]
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,14 +84,20 @@ class Page:
 
 def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
     position = Position(log, raw["instance"], raw["index"])
+    if raw.get("erased"):
+        return Entry(None, position, tuple(raw["streams"]), {}, _time_of(raw), erased=True)
     data = base64.b64decode(raw["value"]) if "encoding" in raw else raw["value"].encode()
     try:
         value = codec.decode(data)
     except Exception as cause:
-        error = DecodeError(f"the value at {position} cannot be decoded: {cause}")
-        error.position = position
-        raise error from cause
+        raise _undecodable(position, cause) from cause
     return Entry(value, position, tuple(raw.get("streams", ())), raw.get("headers", {}), _time_of(raw))
+
+
+def _undecodable(position: Position, why: object) -> DecodeError:
+    error = DecodeError(f"the value at {position} cannot be decoded: {why}")
+    error.position = position
+    return error
 
 
 def decode_streams(page: Mapping[str, Any]) -> StreamPage:

@@ -10,6 +10,7 @@ from ._append import Append, Conditions, Names, Value, encode, names_of
 from ._cluster import ClosedError
 from ._codec import JSON, Codec
 from ._consume import Consuming
+from ._erasure import Erasure, await_erasure, erase, erasure
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -97,6 +98,29 @@ class Log(Generic[T]):
         `after` is the `next` of the page before. The page covers every append that had its outcome before the call.
         """
         return finish(self._session.list_streams(prefix, after, limit))
+
+    def erase(self, stream: str, up_to: Position | None = None) -> Erasure:
+        """Erases the values of a stream for good, in all their streams. It needs an operator's token.
+
+        `up_to` is the last value to erase; the default is all that had its outcome before the call. The call returns
+        once the erasure is in the log, and the members remove the bytes afterwards. After `UnknownOutcomeError`,
+        repeating it with the same `up_to` does no harm.
+        """
+        return finish(self._session.bridge.run(erase(self._session.cluster, stream, up_to)))
+
+    def erasure(self, position: Position) -> Erasure:
+        """Returns how far the members have got with the erasure at a position.
+
+        Raises `OtherLogError` after a restore or a recovery, which may have lost the erasure.
+        """
+        return finish(self._session.bridge.run(erasure(self._session.cluster, position)))
+
+    def await_erasure(self, position: Position, *, seconds: float | None = None) -> Erasure:
+        """Like `erasure`, but returns only once the erasure is complete.
+
+        After `seconds`, by default the log's timeout, it raises an `UnavailableError` that names the missing members.
+        """
+        return finish(self._session.bridge.run(await_erasure(self._session.cluster, position, seconds)))
 
     def consumer(self, name: str, streams: Names = ()) -> "Consumer[T]":
         """Returns a reader of the given streams, or of the whole log, whose position the log stores under `name`."""

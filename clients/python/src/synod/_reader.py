@@ -64,9 +64,9 @@ class Reader:
 
     async def end(self) -> Position:
         """Returns a position after all that was written before the call. Only a learner with a quorum answers."""
-        return await self._cluster.ask("reads", self._end_at, is_stopped=self._is_stopped)
+        return await self._cluster.ask("reads", self.end_at, is_stopped=self._is_stopped)
 
-    async def _end_at(self, host: str) -> Position:
+    async def end_at(self, host: str) -> Position:
         point = await self._cluster.get(host, "/api/position", _POSITION_QUERY)
         if point["instance"] == 0:
             raise HostError("the log has not begun yet")
@@ -76,7 +76,7 @@ class Reader:
         """Returns the stored position of a consumer, after all moves that were written before the call."""
 
         async def attempt(host: str) -> Position | None:
-            await self._end_at(host)
+            await self.end_at(host)
             answer = await self._cluster.get(host, "/api/consumers")
             places = (one["position"] for one in answer["consumers"] if one["name"] == name)
             return next((position_at(answer["logId"], place) for place in places), None)
@@ -87,7 +87,7 @@ class Reader:
         """Returns a page of streams that covers all that was written before the call."""
 
         async def attempt(host: str) -> StreamPage:
-            end = await self._end_at(host)
+            end = await self.end_at(host)
             page = await self._cluster.get(host, "/api/streams", {"prefix": prefix, "after": after, "limit": limit})
             # The host may have restarted between the requests, or a proxy may have passed them to different learners.
             if page["logId"] != end.log or page["lastInstance"] + 1 < instance_of(end):
@@ -113,7 +113,7 @@ class Reader:
                 raise HostError(why)
             if page["logId"] != end.log:
                 # Either the cluster has changed to another log since `end`, or this learner is left in a former one.
-                if (await self._end_at(host)).log != page["logId"]:
+                if (await self.end_at(host)).log != page["logId"]:
                     raise HostError("it is changing to another log")
             elif page["lastInstance"] + 1 < instance_of(end):
                 raise HostError("it is behind")
