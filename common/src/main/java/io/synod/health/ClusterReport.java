@@ -162,6 +162,20 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
         return groups.size() < 2 ? "" : String.join("; ", groups);
     }
 
+    /**
+     * Says which members the log's last erasure waits for, in a sentence without a full stop; empty if it waits for
+     * none. Each learner asks the members by itself, and anew after a restart, so the one that knows most counts.
+     */
+    String incompleteErasure() {
+        return with(RoleType.LEARNER).stream()
+                .max(Comparator.comparingLong(ServiceReport::lastErasure)
+                        .thenComparingInt(learner -> -learner.erasureMissing().size()))
+                .filter(learner -> learner.lastErasure() > 0 && !learner.erasureMissing().isEmpty())
+                .map(learner -> "The erasure at instance " + learner.lastErasure() + " waits for "
+                        + String.join(", ", learner.erasureMissing()))
+                .orElse("");
+    }
+
     /** Returns whether a service is a learner that lags far enough for the verdict to report it. */
     public boolean isBehind(ServiceReport service) {
         return service.hosts(RoleType.LEARNER) && lag(service) > LAG_INSTANCES_MAX;

@@ -6,6 +6,7 @@ import io.synod.protocol.RoleType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -324,6 +325,17 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             }
         }
         return "";
+    }
+
+    /** Returns the instance of the last erasure that the learner has delivered; 0 if it knows of none. */
+    long lastErasure() {
+        return hasPresentViews() && !hasStopped() ? view.number(learner("erasure/instance"), 0) : 0;
+    }
+
+    /** Returns the members that have not confirmed the {@link #lastErasure} to the learner. */
+    List<String> erasureMissing() {
+        return IntStream.iterate(0, i -> i + 1).mapToObj(i -> view.text(learner("erasure/missing/" + i)))
+                .takeWhile(member -> !member.isEmpty()).toList();
     }
 
     /** Returns the limits of the learner's retention; null if the service reports no log on a disk. */

@@ -45,6 +45,13 @@ public record Verdict(Level level, String title, String text) {
      *     recent report
      */
     public static Verdict of(ClusterReport now, @Nullable ClusterReport before) {
+        Verdict worst = ofWorstProblem(now, before);
+        // Every erasure is incomplete for a while, so that alone is no problem. What holds it up has its own verdict.
+        String erasure = now.incompleteErasure();
+        return erasure.isEmpty() ? worst : new Verdict(worst.level, worst.title, worst.text + " " + erasure + ".");
+    }
+
+    private static Verdict ofWorstProblem(ClusterReport now, @Nullable ClusterReport before) {
         ServiceReport leader = now.leader();
         if (!now.anyRuns()) {
             return now.services().stream().anyMatch(service -> service.presence() == Presence.UNSEEN)

@@ -68,6 +68,25 @@ class VerdictTests {
     }
 
     @Test
+    void e5AnIncompleteErasureIsNamedAsTheBestInformedLearnerSeesItAndIsNoProblem() {
+        set("learner-0", "erasure/instance", 50);
+        expect(GOOD, HEALTHY, true, true);
+        set("learner-1", "erasure/instance", 61);
+        set("learner-1", "erasure/missing/0", "acceptor 1");
+        set("learner-1", "erasure/missing/1", "learner 0");
+        expect(GOOD, HEALTHY + " The erasure at instance 61 waits for acceptor 1, learner 0.", true, true);
+
+        set("learner-0", "erasure/instance", 61);
+        set("learner-0", "erasure/missing/0", "acceptor 1");
+        down("acceptor-1");
+        expect(WARN, "Working, not complete. acceptor-1 is down. ./synod up starts what is down."
+                + " The erasure at instance 61 waits for acceptor 1.", true, false);
+
+        set("learner-0", "erasure/missing/0", "");
+        assertThat(verdict()).doesNotContain("erasure");
+    }
+
+    @Test
     void aLearnerInMemoryHasNoRetentionToCompare() {
         setLog("learner-0", "usedBytes", 1);
         setLog("learner-1", "retentionBytes", 64L << 20);
