@@ -2,6 +2,7 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
+import io.synod.internal.read.ErasureCalls;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.ReadPointQuestions;
@@ -299,6 +300,47 @@ public final class Log<T> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SynodException("interrupted while listing streams", e);
+        }
+    }
+
+    /**
+     * Erases the values that any process appended to a stream before this call, as {@link #erase(String, Position)}
+     * does.
+     */
+    public Erasure erase(String stream) {
+        return erase(stream, LogId.UNKNOWN, null);
+    }
+
+    /**
+     * Permanently erases the values of a stream up to a position, with their headers. The values also vanish from their
+     * other streams. Positions and the verdicts of conditions stay as they were, and the stream can take new values.
+     *
+     * <p>The call returns once the erasure is in the log. The members then remove the values from their files, which
+     * {@link Erasure#awaitCompletion} waits for. If the cluster requires tokens, this connection needs an operator's
+     * token, unless it is an embedded member.
+     *
+     * @param stream the name of one stream, not a prefix
+     * @param upTo the position of the last value to erase
+     * @throws IllegalArgumentException if the name exceeds a limit, which the message names
+     * @throws UnknownOutcomeException if the erasure may have been made. Repeating it does no harm
+     * @throws LogGoneException if the position belongs to a different log
+     * @throws SynodException if the token lacks the right, the position lies beyond the end of the log, the log is
+     *     below protocol level 4, no learner answers, or the thread is interrupted
+     */
+    public Erasure erase(String stream, Position upTo) {
+        return erase(stream, upTo.logId(), placeOf(upTo));
+    }
+
+    private Erasure erase(String stream, LogId log, @Nullable Place upTo) {
+        appender.submitAll();
+        ErasureCalls calls = new ErasureCalls(learners);
+        try {
+            return new Erasure(calls, calls.erase(stream, log, upTo));
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnknownOutcomeException("interrupted while erasing '" + stream + "'; it may have been erased");
         }
     }
 

@@ -50,6 +50,15 @@ public sealed class Failure extends RuntimeException {
         }
     }
 
+    /** A learner has refused a request for a reason that a repetition does not remove. */
+    public static final class Denied extends Failure {
+        private static final long serialVersionUID = 1L;
+
+        public Denied(String message) {
+            super(message);
+        }
+    }
+
     /** The value is certainly not in the log. */
     public static final class Refused extends Failure {
         private static final long serialVersionUID = 1L;

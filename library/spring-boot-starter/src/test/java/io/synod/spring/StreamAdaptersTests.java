@@ -91,6 +91,21 @@ class StreamAdaptersTests {
     }
 
     @Test
+    void anErasedValueGivesNoMessageAndHoldsNothingUp() {
+        append("secret", "user-17");
+        Position last = append("public", "user-18");
+        var _ = log.erase("user-17");
+
+        start(new LogMessageProducer<>(log, "skipping"), received::add);
+        start(new LogMessageProducer<>(log.withErased(), "seeing"), received::add);
+
+        for (String name : List.of("skipping", "seeing")) {
+            await().until(() -> log.consumer(name).position(), at -> at != null && last.isBefore(at));
+        }
+        assertThat(payloads()).containsExactly("public", "public");
+    }
+
+    @Test
     void aMessageWithWrongStreamsOrTooLongHeadersFailsAndIsNotAppended() {
         out.setHeaderPatterns("note");
         assertThatThrownBy(() -> send("a", Map.of(LogMessageHandler.STREAMS, 7))).isInstanceOf(MessagingException.class)

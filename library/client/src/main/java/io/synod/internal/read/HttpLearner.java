@@ -5,6 +5,7 @@ import io.synod.cluster.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.learner.ObjectHistory;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import io.synod.udp.PeerAddress;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpLearner implements LearnerCalls {
 
     private static final String LOG = "Synod-Log";
+    private static final String ERASURES = "/api/erasures";
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
@@ -70,8 +72,29 @@ public final class HttpLearner implements LearnerCalls {
         return listing;
     }
 
+    @Override
+    public ErasureState erase(String stream, LogId log, Place upTo) throws IOException {
+        // A stream's name has no control characters, so JSON needs no other escapes.
+        String json = "{\"stream\":\"" + stream.replace("\\", "\\\\").replace("\"", "\\\"") + "\",\"upTo\":\"" + upTo
+                + "\",\"logId\":\"" + log + "\"}";
+        return erasureOf(calls.call(address, ERASURES, json, ANSWER_MAX));
+    }
+
+    @Override
+    public ErasureState erasure(long instance) throws IOException {
+        String which = instance == ErasureCalls.LATEST ? "latest" : Long.toString(instance);
+        return erasureOf(calls.call(address, ERASURES + "/" + which, null, STATE_MAX));
+    }
+
+    private ErasureState erasureOf(ServiceCalls.Answer answer) throws IOException {
+        return ErasureState.parse(new String(bodyOf(answer), StandardCharsets.UTF_8));
+    }
+
     private byte[] get(String path, Map<String, String> query) throws IOException {
-        ServiceCalls.Answer answer = calls.call(address, path + "?" + encode(query), null, ANSWER_MAX);
+        return bodyOf(calls.call(address, path + "?" + encode(query), null, ANSWER_MAX));
+    }
+
+    private byte[] bodyOf(ServiceCalls.Answer answer) throws NotOpenedException {
         if (answer.status() != HttpURLConnection.HTTP_OK) {
             throw new NotOpenedException(new Disconnection(answer.status(),
                     address + ": " + HttpStreamCalls.refusal(answer.status(), answer.body())));

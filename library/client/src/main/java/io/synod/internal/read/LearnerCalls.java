@@ -1,5 +1,7 @@
 package io.synod.internal.read;
 
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
@@ -76,6 +78,21 @@ public interface LearnerCalls extends SnapshotCalls {
      * @throws NotOpenedException if the learner refuses, with the status of HTTP
      */
     StreamListing listStreams(Map<String, String> query) throws IOException, InterruptedException;
+
+    /**
+     * Erases a stream up to and including a position, and returns once this learner has delivered the erasure.
+     *
+     * @throws NotOpenedException if the learner refuses, with the status of HTTP
+     */
+    ErasureState erase(String stream, LogId log, Place upTo) throws IOException, InterruptedException;
+
+    /**
+     * Returns how far the erasures up to an instance are.
+     *
+     * @param instance may be {@link ErasureCalls#LATEST}
+     * @throws NotOpenedException if the learner refuses, with the status of HTTP
+     */
+    ErasureState erasure(long instance) throws IOException, InterruptedException;
 
     /** Returns where the learner's own log ends. The learner asks nobody for that. */
     LogEnd end() throws IOException;

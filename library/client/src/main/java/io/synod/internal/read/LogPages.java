@@ -121,6 +121,12 @@ public final class LogPages {
         throw Objects.requireNonNull(failure);
     }
 
+    /** Returns where a learner's log ends once it has all that was delivered anywhere before the call. */
+    static LogEnd presentEndAt(LearnerCalls learner) throws IOException, InterruptedException {
+        Page page = pageAt(learner, Map.of("from", "latest", "limit", "1"));
+        return new LogEnd(page.log, page.last);
+    }
+
     private static Page pageAt(LearnerCalls learner, Map<String, String> query)
             throws IOException, InterruptedException {
         ByteBuffer in = ByteBuffer.wrap(learner.page(query));

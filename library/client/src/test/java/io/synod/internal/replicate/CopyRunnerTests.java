@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Command;
 import io.synod.MachineRig;
+import io.synod.internal.read.ErasureState;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LogEnd;
@@ -12,6 +13,7 @@ import io.synod.internal.state.Spool;
 import io.synod.learner.ObjectHistory;
 import io.synod.learner.ReadPoint;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome;
@@ -105,6 +107,16 @@ class CopyRunnerTests {
 
         @Override
         public byte[] state() throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public ErasureState erase(String stream, LogId log, Place upTo) throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public ErasureState erasure(long instance) throws IOException {
             throw notServed();
         }
 

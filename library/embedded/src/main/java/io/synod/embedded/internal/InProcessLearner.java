@@ -1,6 +1,8 @@
 package io.synod.embedded.internal;
 
 import io.synod.internal.read.Disconnection;
+import io.synod.internal.read.ErasureCalls;
+import io.synod.internal.read.ErasureState;
 import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.LogEnd;
 import io.synod.learner.ObjectHistory;
@@ -11,8 +13,10 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
+import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.HedgedCalls;
 import io.synod.submission.StreamCalls;
@@ -73,6 +77,23 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public StreamListing listStreams(Map<String, String> query) throws IOException, InterruptedException {
         return read(learner -> StreamPages.listing(learner, parametersOf(query)));
+    }
+
+    /** The application owns its member's files, so it needs no token, and there is no caller to audit. */
+    @Override
+    public ErasureState erase(String stream, LogId log, Place upTo) throws IOException, InterruptedException {
+        StreamErasures.Made made = read(
+                learner -> new StreamErasures(learner).erase(stream, upTo.toString(), log.toString(), asked -> {}));
+        return new ErasureState(LogId.parse(made.logId()), made.instance(), made.complete(), made.missing(),
+                made.found());
+    }
+
+    @Override
+    public ErasureState erasure(long instance) throws IOException, InterruptedException {
+        StreamErasures.Progress progress = read(learner -> instance == ErasureCalls.LATEST
+                ? new StreamErasures(learner).latest() : new StreamErasures(learner).progress(instance));
+        return new ErasureState(LogId.parse(progress.logId()), progress.instance(), progress.complete(),
+                progress.missing(), null);
     }
 
     private <R> R read(HedgedCalls.Call<LearnerPart, R> page) throws IOException, InterruptedException {

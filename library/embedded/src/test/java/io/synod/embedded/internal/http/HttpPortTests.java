@@ -1,8 +1,16 @@
 package io.synod.embedded.internal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.Append;
 import io.synod.Codec;
+import io.synod.Erasure;
+import io.synod.Log;
+import io.synod.LogReader;
+import io.synod.Position;
+import io.synod.Synod;
+import io.synod.SynodException;
 import io.synod.cluster.HttpRole;
 import io.synod.cluster.HttpToken;
 import io.synod.embedded.Members;
@@ -19,7 +27,10 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -84,6 +95,32 @@ class HttpPortTests {
                 members.call(0, "/api/values", null, "Authorization", "Bearer " + READER, "Origin", "http://a.example")
                         .statusCode())
                 .isEqualTo(403);
+    }
+
+    @Test
+    void aDistantLibraryErasesOnlyWithAnOperatorsToken() throws Exception {
+        String stream = "user \"\u00e4\\";
+        Path token = Files.writeString(directory.resolve("token"), READER);
+        try (Members own = new Members(directory.resolve("erasing"), 1)) {
+            Position at = own.start(0, node -> node.tokensFile(directory.resolve("tokens"))).log(Codec.TEXT)
+                    .append(Append.of("secret").to(stream)).join();
+            try (Synod distant = Synod
+                    .connect(Map.of("paxos.cluster.replicas", own.addresses(), "synod.token-file", token.toString()))) {
+                Log<String> log = distant.log(Codec.TEXT);
+                assertThatThrownBy(() -> log.erase(stream)).isExactlyInstanceOf(SynodException.class)
+                        .hasMessageContaining("an operator's token");
+                assertThat(log.stream(stream).read().values()).containsExactly("secret");
+
+                Files.writeString(token, OPERATOR);
+                Erasure erasure = log.erase(stream);
+
+                assertThat(erasure.refresh().instance()).isGreaterThan(at.instance());
+                assertThat(log.stream(stream).read().entries()).isEmpty();
+                try (LogReader<String> reader = log.withErased().read(at)) {
+                    assertThat(Objects.requireNonNull(reader.poll(Duration.ofSeconds(30))).isErased()).isTrue();
+                }
+            }
+        }
     }
 
     @Test
