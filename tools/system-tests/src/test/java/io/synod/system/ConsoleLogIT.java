@@ -98,6 +98,41 @@ class ConsoleLogIT {
         }
     }
 
+    @Test
+    void anErasedValueIsShownAsErasedInItsRowAndAtItsAddress() {
+        Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "1");
+                Browser browser = Browser.start(profile)) {
+            book(cluster, 1, "Paid", "kept");
+            book(cluster, 2, "Booked", "secret");
+            String page = "http://127.0.0.1:" + cluster.httpPort("replica-0") + "/";
+            browser.open(page + "#log?stream=booking-102", WIDTH, HEIGHT, false);
+            awaitRows(browser, "secret", 1);
+            browser.click("#stream .place a");
+            says(browser, "#whole-value", "secret");
+            String shared = copied(browser, "#whole-share");
+
+            cluster.synod().run("erase", "booking-102", "--yes").requireOk();
+
+            browser.open(shared, WIDTH, HEIGHT, false);
+            browser.navigate().refresh();
+            says(browser, "#whole-about", "This value was erased");
+            says(browser, "#stream-state", "No value of this stream is here.");
+            assertThat(browser.evaluate("document.getElementById('whole-copy').hidden")).isEqualTo("true");
+            browser.click("#all a");
+            awaitRows(browser, "erased", 2);
+            assertThat(browser.text("#stream .text .mark")).isEqualTo("erased");
+            assertThat(browser.evaluate("document.body.textContent")).doesNotContain("secret", "Booked");
+            browser.click("#stream tr:nth-child(2) .place a");
+            says(browser, "#whole-value", "kept");
+            assertThat(browser.evaluate("document.getElementById('whole-copy').hidden")).isEqualTo("false");
+            browser.click("#stream .place a");
+            says(browser, "#whole-about", "This value was erased");
+            picture(browser, "erased");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
     private static void book(ProcessCluster cluster, int booking, String type, String value) {
         cluster.post("replica-0", "/api/values?stream=booking-" + (100 + booking) + "&header=type:" + type, value)
                 .requireStatus(201);

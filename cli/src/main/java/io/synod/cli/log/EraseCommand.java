@@ -1,0 +1,185 @@
+package io.synod.cli.log;
+
+import io.synod.cli.shared.ClusterOption;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Roster;
+import io.synod.cli.shared.Sighting;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.Ranges;
+import io.synod.internal.Failure;
+import io.synod.internal.read.ErasureCalls;
+import io.synod.internal.read.ErasureState;
+import io.synod.internal.read.Learners;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
+import io.synod.protocol.stream.Place;
+import io.synod.protocol.stream.StreamLimits;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code synod erase}: erases a stream, and waits until every member has removed its values. */
+@Command(
+        name = "erase",
+        description = {
+                "Permanently erases the values of a stream, with their headers. Needs an operator's token.",
+                "Readers no longer get the values, through any of their streams. The erasure is complete when every "
+                        + "member has removed them from its files. Earlier backups keep them.",
+                "\"erase --wait\" without STREAM erases nothing, and waits for all earlier erasures."
+        })
+public final class EraseCommand implements Callable<Integer> {
+
+    private static final Pattern POSITION = Pattern.compile("(?:([0-9a-f]{16})/)?([1-9]\\d{0,17}):(\\d{1,9})");
+
+    /** The value of {@code --up-to}. The place is null if the option is absent. */
+    private record Bound(LogId log, @Nullable Place place) {}
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOption cluster = new ClusterOption();
+
+    @Parameters(arity = "0..1", paramLabel = "STREAM", description = "The name of one stream; not a prefix.")
+    private @Nullable String stream;
+
+    @Option(names = "--up-to", paramLabel = "POSITION",
+            description = "The position of the last value to erase, such as 42:7. Default: all values so far.")
+    private @Nullable String upTo;
+
+    @Option(names = "--yes", description = "Confirms the erasure.")
+    private boolean confirmed;
+
+    @Option(names = "--wait", description = "Wait until the erasure is complete, and say which members are missing.")
+    private boolean waits;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "600",
+            description = "How long --wait waits. After that the exit status is 4, and the erasure goes on. Default: "
+                    + "${DEFAULT-VALUE}.")
+    private long timeoutSeconds;
+
+    @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
+            description = "How to print the erasure. Default: text.")
+    private OutputFormat format = OutputFormat.TEXT;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Bound bound = bound();
+        requireArguments();
+        ClusterFile file = cluster.read();
+        Roster roster = cluster.roster(file);
+        // This call explains a cluster that has no learner to ask.
+        var _ = roster.learner(null);
+        ErasureCalls calls = new ErasureCalls(
+                Learners.at(cluster.calls(file), roster.learners().stream().map(Sighting::http).toList()));
+        ErasureState begun;
+        try {
+            begun = stream == null ? calls.ask(LogId.UNKNOWN, ErasureCalls.LATEST)
+                    : calls.erase(stream, bound.log, bound.place);
+        } catch (Failure e) {
+            throw new CommandFailure(statusOf(e), shown(String.valueOf(e.getMessage())), e);
+        }
+        if (Boolean.FALSE.equals(begun.found())) {
+            tell("warning: no value of '" + stream + "' was found, so check the name; 'synod streams' lists the names");
+        }
+        ErasureState last = waits && !begun.isComplete() ? await(calls, begun) : begun;
+        print(last, begun.found());
+        if (waits && !last.isComplete()) {
+            throw new CommandFailure(ExitStatus.UNKNOWN, "after " + timeoutSeconds + " s, " + last
+                    + ". A member that is down finishes when it returns; 'synod erase --wait' waits again");
+        }
+        return ExitStatus.OK.code();
+    }
+
+    private Bound bound() {
+        if (upTo == null) {
+            return new Bound(LogId.UNKNOWN, null);
+        }
+        Matcher parts = POSITION.matcher(upTo);
+        if (!parts.matches()) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "--up-to is '" + shown(upTo) + "'; must be an instance and an index, such as 42:7");
+        }
+        return new Bound(parts.group(1) == null ? LogId.UNKNOWN : LogId.parse(parts.group(1)),
+                new Place(Long.parseLong(parts.group(2)), Integer.parseInt(parts.group(3))));
+    }
+
+    private void requireArguments() {
+        Ranges.atLeast("--timeout", timeoutSeconds, 0);
+        if (!waits && spec.commandLine().getParseResult().hasMatchedOption("--timeout")) {
+            throw new CommandFailure(ExitStatus.USAGE, "--timeout needs --wait");
+        }
+        String name = stream;
+        if (name == null) {
+            // A script whose variable is empty must not be told that its stream is erased.
+            if (!waits || confirmed || upTo != null) {
+                throw new CommandFailure(ExitStatus.USAGE,
+                        "erase needs a STREAM; only 'erase --wait', without --yes and --up-to, takes none");
+            }
+            return;
+        }
+        var _ = StreamClient.withinLimits(() -> StreamLimits.stream(name));
+        if (!confirmed) {
+            throw new CommandFailure(ExitStatus.USAGE, "erase removes the values of '" + name + "'"
+                    + (upTo == null ? "" : " up to " + upTo) + " for good, also from their other streams;"
+                    + " --yes confirms that");
+        }
+    }
+
+    private ErasureState await(ErasureCalls calls, ErasureState begun) throws InterruptedException {
+        tell(begun.toString());
+        try {
+            return calls.await(begun, Duration.ofSeconds(timeoutSeconds), news -> tell(news.toString()));
+        } catch (Failure e) {
+            // The erasure is in the log, so the status must not say that nothing was done.
+            throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.UNKNOWN,
+                    "it is not known whether the erasure at instance " + begun.instance() + " is complete: "
+                            + shown(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    private static ExitStatus statusOf(Failure failure) {
+        return switch (failure) {
+            case Failure.Denied _ -> ExitStatus.REFUSED;
+            case Failure.LogGone _ -> ExitStatus.GONE;
+            case Failure.OutcomeUnknown _ -> ExitStatus.UNKNOWN;
+            default -> failure.getCause() == null ? ExitStatus.FAILED : ExitStatus.UNREACHABLE;
+        };
+    }
+
+    private void print(ErasureState state, @Nullable Boolean found) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (format == OutputFormat.TEXT) {
+            out.println((stream == null ? "" : "'" + stream + "' is erased for readers; ") + state);
+        } else {
+            ObjectNode json = JsonNodeFactory.instance.objectNode().put("instance", state.instance())
+                    .put("logId", state.log().toString()).put("complete", state.isComplete());
+            state.missing().forEach(json.putArray("missing")::add);
+            out.println(stream == null ? json : json.put("found", found));
+        }
+        out.flush();
+    }
+
+    private void tell(String news) {
+        spec.commandLine().getErr().println("synod: " + news);
+        spec.commandLine().getErr().flush();
+    }
+
+    private static String shown(String text) {
+        return ControlCharacters.escape(Bytes.ofUtf8(text)).utf8();
+    }
+}
