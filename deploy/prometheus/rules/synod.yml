@@ -105,6 +105,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} instances behind"
 
+      - alert: SynodErasureIncomplete
+        expr: paxos_learner_erasure_missing_members > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} waits for {{ $value }} members to finish an erasure"
+
       - alert: SynodKeysForgotten
         expr: increase(paxos_learner_keys_forgotten_total[10m]) > 0
         labels: {severity: warning}

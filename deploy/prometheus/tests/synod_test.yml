@@ -333,6 +333,23 @@ tests:
           - exp_labels: {severity: "warning", instance: "learner-2"}
             exp_annotations: {summary: "learner-2 is 9000 instances behind"}
 
+  # An erasure that stays incomplete, and one that completes.
+  - interval: 1m
+    input_series:
+      - series: 'paxos_learner_erasure_missing_members{instance="learner-0"}'
+        values: '2x70'
+      - series: 'paxos_learner_erasure_missing_members{instance="learner-1"}'
+        values: '2x10 0x60'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: SynodErasureIncomplete
+        exp_alerts: []
+      - eval_time: 65m
+        alertname: SynodErasureIncomplete
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "learner-0"}
+            exp_annotations: {summary: "learner-0 waits for 2 members to finish an erasure"}
+
   # A learner whose store is damaged.
   - interval: 5s
     input_series:

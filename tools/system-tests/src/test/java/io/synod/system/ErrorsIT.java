@@ -18,12 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,18 +49,21 @@ class ErrorsIT {
     private static final String LARGE = "x".repeat(1_000_000);
     /**
      * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, StreamListTests an
-     * index that is not ready, and ReplicaApplicationTests a probe that is down. OpenApiIT provokes the rest.
+     * index that is not ready, and ReplicaApplicationTests a probe that is down. StreamErasuresTests provokes what
+     * needs a learner that has stopped. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
             "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
-            "GET /api/streams 503");
+            "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503");
     /**
      * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
      * just after it has answered.
      */
     private static final Set<String> TOO_COSTLY =
             Set.of("POST /api/appends 410", "GET /ws/submit 503", "POST /actuator/members/leader 504");
+    private static final String ERASURES = "/api/erasures";
+    private static final String ERASURE = "{\"stream\":\"gone\"}";
     private static final String APPEND = "{\"values\":[{\"value\":\"x\",\"streams\":[\"s\"]}]}";
     private static final String NO_TOKEN = "urn:synod:problem:no-token";
     private static final String ROLE_TOO_SMALL = "urn:synod:problem:role-too-small";
@@ -109,6 +114,7 @@ class ErrorsIT {
             appends(cluster);
             operations(cluster);
             reads(cluster);
+            erasures(cluster);
             subscriptions(cluster);
             checkpoints(cluster);
             requestsThatNoCallTakes(cluster);
@@ -229,6 +235,15 @@ class ErrorsIT {
                 "limit is '1001'; must be between 1 and 1000");
         expect("GET /api/position 400", get(cluster, LEARNER, "/api/position?wait=0"),
                 "wait is '0'; must be between 1 and 60000");
+    }
+
+    private void erasures(ProcessCluster cluster) {
+        expect("POST /api/erasures 400", json(cluster, LEARNER, ERASURES, "{\"stream\":\"s\",\"upTo\":\"999999:0\"}"),
+                "upTo is 999999:0, but the log ends with instance");
+        expect("POST /api/erasures 409", post(cluster, LEARNER, ERASURES, ERASURE, "Synod-Log", "00000000000000ff"),
+                "00000000000000ff");
+        expect("GET /api/erasures/{instance} 400", get(cluster, LEARNER, ERASURES + "/x"),
+                "instance is 'x'; must be a whole number");
     }
 
     private void subscriptions(ProcessCluster cluster) {
@@ -410,7 +425,20 @@ class ErrorsIT {
         cluster.kill("proposer-0");
         overloadedAndNotSubmitted(cluster, "/api/values", LARGE);
         overloadedAndNotSubmitted(cluster, "/api/appends", APPEND.replace("x", LARGE));
+        tooManyErasuresWait(cluster);
         cluster.synod().run("start", "proposer", "1").requireOk();
+    }
+
+    /** A learner keeps 256 erasures waiting. */
+    private void tooManyErasuresWait(ProcessCluster cluster) {
+        HttpRequest erase = request(cluster, LEARNER, ERASURES).POST(BodyPublishers.ofString(ERASURE)).build();
+        List<HttpResponse<String>> answers = Stream.generate(() -> http.sendAsync(erase, BodyHandlers.ofString()))
+                .limit(300).toList().stream().map(CompletableFuture::join).toList();
+        for (HttpResponse<String> answer : answers) {
+            boolean isRefused = answer.statusCode() == 429;
+            expect("POST /api/erasures " + (isRefused ? 429 : 504), answer,
+                    isRefused ? "too many erasures wait" : "may be decided");
+        }
     }
 
     private void overloadedAndNotSubmitted(ProcessCluster cluster, String path, String body) {
@@ -438,6 +466,7 @@ class ErrorsIT {
             expect("POST /api/appends 504", append.join(), "may be decided");
             expect("GET /api/position 503", get(cluster, LEARNER, "/api/position?wait=100"),
                     "only 1 of the 2 required acceptors told this learner what they accepted");
+            expect("POST /api/erasures 503", json(cluster, LEARNER, ERASURES, ERASURE), "only 1 of the 2 required");
             expect("POST /actuator/trim 503", trim(cluster, LEARNER, "1"), "too few acceptors answered");
             Await.until("health says that there is no quorum", SOON,
                     () -> get(cluster, LEARNER, "/actuator/health").statusCode() == 503);

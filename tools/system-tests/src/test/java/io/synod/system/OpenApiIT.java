@@ -75,6 +75,7 @@ class OpenApiIT {
             submissions();
             checkpoints();
             operations();
+            erasures();
             ofServices();
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
@@ -92,7 +93,7 @@ class OpenApiIT {
             Await.until("the member leads", SOON,
                     () -> call(200, "GET /actuator/members", "").path("leads").asBoolean()
                             && call(200, "GET /api/values", "").path("lastInstance").asLong() > 0);
-            raiseLevel();
+            raiseLevel(3);
             Log<byte[]> log = member.log(Codec.BYTES);
             byte[] text = "text".getBytes(StandardCharsets.UTF_8);
             Await.until("the learner has streams", SOON,
@@ -105,6 +106,7 @@ class OpenApiIT {
             subscription();
             checkpoints();
             operations();
+            erasures();
         }
         requireAllSeen();
     }
@@ -153,13 +155,13 @@ class OpenApiIT {
     private void upgrade() {
         call(409, "POST /api/values?stream=s", "refused below level 3");
         call(409, "POST /api/appends", "{\"values\":[{\"value\":\"refused too\"}]}");
-        raiseLevel();
+        raiseLevel(3);
         Await.until("the learner has streams", SOON, () -> send("POST /api/values?stream=s", "x").statusCode() == 201);
     }
 
-    private void raiseLevel() {
+    private void raiseLevel(int level) {
         call(400, "POST /actuator/members", "{\"remove\":\"x\"}");
-        int number = call(200, "POST /actuator/members", "{\"level\":3}").path("number").asInt();
+        int number = call(200, "POST /actuator/members", "{\"level\":" + level + "}").path("number").asInt();
         Await.until("the upgrade is complete", SOON, () -> {
             JsonNode members = call(200, "GET /actuator/members", "");
             return members.path("number").asInt() == number && members.path("waitsFor").isNull();
@@ -177,7 +179,7 @@ class OpenApiIT {
                  "if":[{"stream":"seat-7","unchangedSince":"%1$s"}],
                  "moves":[{"consumer":"billing","from":null,"to":"%1$s"}],"log":"%2$s"}"""
                 .formatted(page.path("next").asString(), page.path("logId").asString());
-        call(201, "POST /api/appends", append, "Idempotency-Key", "a");
+        call(201, "POST /api/appends", append, "Idempotency-Key", "a", "Synod-Log", page.path("logId").asString());
         assertThat(call(409, "POST /api/appends", append).path("conflicts")).hasSize(2);
         call(400, "POST /api/appends", "{\"iff\":[]}");
         assertThat(call(200, "GET /api/consumers", "").path("consumers")).hasSize(1);
@@ -258,6 +260,22 @@ class OpenApiIT {
         call(200, "GET /actuator/paxos", "");
         call(200, "GET /actuator/health", "");
         call(200, "GET /actuator/health/{group=member}", "");
+    }
+
+    private void erasures() {
+        String all = "{\"stream\":\"seat-7\"}";
+        assertThat(call(409, "POST /api/erasures", all).path("detail").asString()).contains("synod upgrade");
+        assertThat(call(200, "GET /api/erasures/latest", "").path("complete").asBoolean()).isTrue();
+        raiseLevel(4);
+
+        JsonNode made = call(200, "POST /api/erasures", all);
+        assertThat(made.path("found").asBoolean()).isTrue();
+        long instance = made.path("instance").asLong();
+        assertThat(call(200, "GET /api/erasures/latest", "").path("instance").asLong()).isEqualTo(instance);
+        assertThat(call(200, "GET /api/erasures/{instance=" + (instance + 9) + "}", "").path("missing").toString())
+                .contains("learner 0");
+        assertThat(call(200, "POST /api/erasures", "{\"stream\":\"seat\",\"upTo\":\"2:0\"}", "Synod-Log",
+                made.path("logId").asString()).path("found").asBoolean(true)).isFalse();
     }
 
     private void ofServices() {
