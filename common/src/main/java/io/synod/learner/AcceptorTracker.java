@@ -22,23 +22,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks what a learner knows of each acceptor, and makes sure that the acceptors keep sending votes and batches. The
  * learner registers at each acceptor, renews the registration before its lease ends, and deregisters when it stops. The
- * learner asks only one acceptor, the <i>source</i>, for batches, and chooses another source if that acceptor is silent
- * while others are heard. An acceptor's votes count only after the acceptor has reported the same log id as this
- * learner has. After a restart, the acceptor must report that id again.
+ * learner asks only one acceptor for batches: the <i>source</i>, which a {@link SourceChoice} picks. An acceptor's
+ * votes count only after the acceptor has reported the same log id as this learner has. After a restart, the acceptor
+ * must report that id again.
  */
 final class AcceptorTracker {
 
     private static final long REGISTER_WAIT_NANOS_MIN = 50_000_000;
     private static final long REGISTER_WAIT_NANOS_MAX = 200_000_000;
-    /**
-     * The shortest time after a change of source before the learner switches back to the acceptor in its own process.
-     * The delay keeps the learner from switching back and forth when that acceptor's disk is slow.
-     */
-    private static final long RETURN_NANOS = 5_000_000_000L;
-    /** If a batch takes longer than this to arrive, the path from another acceptor may be faster. */
-    private static final long ARRIVING_NANOS_MAX = 2_000_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
-    private static final int NO_ACCEPTOR = -1;
 
     private static final class State {
         long incarnation;
@@ -48,13 +40,6 @@ final class AcceptorTracker {
         boolean leaving;
         boolean registered;
         long spokeNanos;
-        /**
-         * The time of the first vote that another acceptor cast in a higher instance, after this acceptor's last vote;
-         * {@link #NEVER} if there was no such vote.
-         */
-        long missedSinceNanos = NEVER;
-        /** The highest instance in which the acceptor has voted. */
-        long votedThrough;
         long registerSentNanos;
         long nextRegisterNanos;
         long registerWaitNanos = REGISTER_WAIT_NANOS_MIN;
@@ -66,10 +51,9 @@ final class AcceptorTracker {
 
     private final LearnerSettings settings;
     private final State[] states;
+    private final SourceChoice choice;
 
     private LogId logId;
-    private int source;
-    private long sourceChangedNanos;
     /** The highest watermark in the heartbeats that leaders of this learner's log have sent. */
     private long heartbeatWatermark;
     /**
@@ -78,8 +62,6 @@ final class AcceptorTracker {
      * trim points are then its only way to find out that its next instance is trimmed.
      */
     private long trimmedElsewhere;
-    private long votedNanos;
-    private long nextSourceCheckNanos;
     private boolean started;
     private boolean envelopes;
     /**
@@ -96,14 +78,7 @@ final class AcceptorTracker {
         for (int i = 0; i < states.length; i++) {
             states[i] = new State();
         }
-        // A learner in a replica's process uses that replica as the source, so that its batches need not cross the
-        // network. Other learners choose at random, to spread the load.
-        source = hasReplicaHere() ? settings.replicaHere()
-                : settings.layout().acceptorNodes().get(random.nextInt(settings.quorums().acceptors())).id();
-    }
-
-    private boolean hasReplicaHere() {
-        return settings.layout().replicas() && isMember(settings.replicaHere());
+        choice = new SourceChoice(settings, random);
     }
 
     /** Whether an acceptor belongs to the membership that decides the next instance. */
@@ -118,7 +93,7 @@ final class AcceptorTracker {
             states[acceptor].registerSentNanos = nowNanos;
             states[acceptor].nextRegisterNanos = isMember(acceptor) ? nowNanos : NEVER;
         }
-        nextSourceCheckNanos = nowNanos + settings.sourceSilentNanos();
+        choice.checkAt(nowNanos + settings.sourceSilentNanos());
     }
 
     /** The quorums of the acceptors that are tracked. */
@@ -132,7 +107,7 @@ final class AcceptorTracker {
 
     /** The acceptor that is asked for batches. */
     int source() {
-        return source;
+        return choice.source();
     }
 
     /**
@@ -142,7 +117,7 @@ final class AcceptorTracker {
     void askForEnvelopes(boolean wanted, long nowNanos) {
         if (wanted != envelopes) {
             envelopes = wanted;
-            registerAtOnce(source, nowNanos);
+            registerAtOnce(source(), nowNanos);
         }
     }
 
@@ -239,22 +214,14 @@ final class AcceptorTracker {
             fresh.nextRegisterNanos = state.incarnation == 0 ? state.nextRegisterNanos : nowNanos;
             states[acceptor] = fresh;
             state = fresh;
+            choice.onRestart(acceptor);
         }
         state.spokeNanos = nowNanos;
         return restarted;
     }
 
     void onVote(int acceptor, long instance, long nowNanos) {
-        states[acceptor].missedSinceNanos = NEVER;
-        states[acceptor].votedThrough = Math.max(states[acceptor].votedThrough, instance);
-        votedNanos = nowNanos;
-        for (int other = 0; other < states.length; other++) {
-            // An acceptor that is ahead has missed nothing. On slow lines, the leader's own acceptor votes in a burst,
-            // and the votes of the others follow for seconds.
-            if (states[other].votedThrough < instance && states[other].missedSinceNanos == NEVER) {
-                states[other].missedSinceNanos = nowNanos;
-            }
-        }
+        choice.onVote(acceptor, instance, nowNanos);
     }
 
     void onRegistered(int acceptor, LearnerRegistered reply, long nowNanos, Effects effects) {
@@ -264,7 +231,7 @@ final class AcceptorTracker {
         nameLog(state, reply.logId());
         onTrimPoint(acceptor, reply.trimPoint());
         watermark(state, reply.watermark());
-        if (reply.values() == (acceptor == source)) {
+        if (reply.values() == (acceptor == source())) {
             state.registerWaitNanos = REGISTER_WAIT_NANOS_MIN;
             state.nextRegisterNanos = nowNanos + settings.leaseNanos() / 3;
         }
@@ -288,10 +255,14 @@ final class AcceptorTracker {
 
     /** Stops relying on an acceptor that is about to stop. The acceptor of this process outlives the learner. */
     void onLeaving(int acceptor, long nowNanos) {
-        if (!hasReplicaHere() || acceptor != settings.replicaHere()) {
+        if (!choice.isHere(acceptor)) {
             states[acceptor].leaving = true;
-            nextSourceCheckNanos = nowNanos;
+            choice.checkAt(nowNanos);
         }
+    }
+
+    boolean isLeaving(int acceptor) {
+        return states[acceptor].leaving;
     }
 
     private void nameLog(State state, LogId named) {
@@ -406,10 +377,11 @@ final class AcceptorTracker {
     }
 
     void onRound(Links links, long nowNanos, long delivered, Effects effects) {
-        if (nowNanos >= nextSourceCheckNanos) {
-            nextSourceCheckNanos = nowNanos + settings.sourceSilentNanos() / 4;
-            checkSource(links, nowNanos, effects);
+        LearnerNotice.SourceChanged change = choice.check(this, links, nowNanos);
+        if (change != null) {
+            onSourceChanged(change, nowNanos, effects);
         }
+        int source = source();
         for (int acceptor = 0; acceptor < states.length; acceptor++) {
             State state = states[acceptor];
             if (nowNanos >= state.nextRegisterNanos) {
@@ -434,60 +406,25 @@ final class AcceptorTracker {
         effects.send(settings.layout().acceptorNodes(), new RegisterLearner(logId, delivered, false));
     }
 
-    private void checkSource(Links links, long nowNanos, Effects effects) {
-        boolean speaks = speaks(source, nowNanos);
-        if (speaks && (!lags(source) || isBatchArriving(links, nowNanos))) {
-            int here = settings.replicaHere();
-            if (hasReplicaHere() && source != here && nowNanos - sourceChangedNanos >= RETURN_NANOS
-                    && speaks(here, nowNanos) && !lags(here)) {
-                changeSource(here, "is in another process", nowNanos, effects);
-            }
-            return;
-        }
-        int next = NO_ACCEPTOR;
-        for (int step = states.length - 1; step >= 1; step--) {
-            int candidate = (source + step) % states.length;
-            if (speaks(candidate, nowNanos) && !lags(candidate)) {
-                next = candidate;
-            }
-        }
-        if (next != NO_ACCEPTOR) {
-            String reason = speaks ? "sends no votes" : states[source].leaving ? "is stopping" : "is silent";
-            changeSource(next, reason, nowNanos, effects);
-        }
-    }
-
-    /**
-     * Returns whether the source's votes may be late only because it is still sending a large batch. A vote travels
-     * with its batch. Switching to another source would not help, because the same bytes would have to cross the
-     * learner's network connection again.
-     */
-    private boolean isBatchArriving(Links links, long nowNanos) {
-        return nowNanos - states[source].missedSinceNanos <= ARRIVING_NANOS_MAX
-                && linkOfBatches(links, source).isReceiving(nowNanos);
-    }
-
     /**
      * Returns the link over which an acceptor's batches reach this learner's node. The acceptor of the learner's own
      * replica needs no link to pass a batch on, but it gets each batch over the link from the leader.
      */
     LinkState linkOfBatches(Links links, int acceptor) {
         Ballot leader = states[acceptor].leader;
-        boolean fromLeader = hasReplicaHere() && acceptor == settings.replicaHere() && !leader.equals(Ballot.NONE)
+        boolean fromLeader = choice.isHere(acceptor) && !leader.equals(Ballot.NONE)
                 && settings.layout().proposerIds().contains(leader.proposerId());
         return links.to(
                 fromLeader ? settings.layout().proposer(leader.proposerId()) : settings.layout().acceptor(acceptor));
     }
 
-    private void changeSource(int next, String reason, long nowNanos, Effects effects) {
-        effects.output(new LearnerNotice.SourceChanged(source, next, reason));
+    private void onSourceChanged(LearnerNotice.SourceChanged change, long nowNanos, Effects effects) {
+        effects.output(change);
         // A source that is leaving goes on sending batches, so that none is missed before the next source sends them.
-        if (!states[source].leaving) {
-            registerAtOnce(source, nowNanos);
+        if (!isLeaving(change.from())) {
+            registerAtOnce(change.from(), nowNanos);
         }
-        registerAtOnce(next, nowNanos);
-        source = next;
-        sourceChangedNanos = nowNanos;
+        registerAtOnce(change.to(), nowNanos);
     }
 
     private void registerAtOnce(int acceptor, long nowNanos) {
@@ -495,17 +432,11 @@ final class AcceptorTracker {
         states[acceptor].registerWaitNanos = REGISTER_WAIT_NANOS_MIN;
     }
 
-    /** Returns whether an acceptor sends no votes while others do. */
-    private boolean lags(int acceptor) {
-        long since = states[acceptor].missedSinceNanos;
-        return since != NEVER && votedNanos - since > settings.sourceSilentNanos();
-    }
-
     long nextDeadlineNanos() {
         if (!started) {
             return NEVER;
         }
-        long next = nextSourceCheckNanos;
+        long next = choice.nextCheckNanos();
         for (State state : states) {
             next = Math.min(next, state.nextRegisterNanos);
         }
