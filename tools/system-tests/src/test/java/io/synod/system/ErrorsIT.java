@@ -2,12 +2,6 @@ package io.synod.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Provokes every error that the description of the API lists, on a real cluster: each is a problem of the type that the
  * description shows, and names what was wrong. One that is described and not provoked here fails the test.
+ * {@link TokenErrorsIT} provokes the errors of tokens.
  */
 @Tag(Tags.API)
 @Isolated("its cluster has short deadlines")
@@ -65,10 +59,6 @@ class ErrorsIT {
     private static final String ERASURES = "/api/erasures";
     private static final String ERASURE = "{\"stream\":\"gone\"}";
     private static final String APPEND = "{\"values\":[{\"value\":\"x\",\"streams\":[\"s\"]}]}";
-    private static final String NO_TOKEN = "urn:synod:problem:no-token";
-    private static final String ROLE_TOO_SMALL = "urn:synod:problem:role-too-small";
-    private static final String TOO_MANY_TRIES = "urn:synod:problem:too-many-tries";
-    private static final Set<String> OF_TOKENS = Set.of(NO_TOKEN, ROLE_TOO_SMALL, TOO_MANY_TRIES);
     private static final Map<String, String> ENVIRONMENT = Map.of(
             "PAXOS_CLIENT_DEADLINE", "2s",
             "PAXOS_CLIENT_QUEUEBYTESMAX", "1500000",
@@ -82,29 +72,8 @@ class ErrorsIT {
     private Path directory;
 
     private final HttpClient http = HttpClient.newHttpClient();
+    private final DescribedErrors errors = new DescribedErrors();
     private final Set<String> provoked = new TreeSet<>();
-    private final ApiDescription api = new ApiDescription();
-    private final JsonNode described = api.paths();
-
-    /** The errors that are described, such as {@code POST /api/values 400}: those of tokens, or all others. */
-    private Set<String> described(boolean ofTokens) {
-        Set<String> all = new TreeSet<>();
-        described.forEachEntry((path, calls) -> calls.forEachEntry((method, call) -> call.path("responses")
-                .forEachEntry((status, answer) -> {
-                    String error = method.toUpperCase(Locale.ROOT) + " " + path + " " + status;
-                    if (Integer.parseInt(status) >= 400
-                            && OF_TOKENS.contains(example(error).path("type").asString("")) == ofTokens) {
-                        all.add(error);
-                    }
-                })));
-        return all;
-    }
-
-    private JsonNode example(String error) {
-        String[] parts = error.split(" ");
-        return described.path(parts[1]).path(parts[0].toLowerCase(Locale.ROOT)).path("responses").path(parts[2])
-                .path("content").path("application/problem+json").path("example");
-    }
 
     @Test
     void everyErrorThatIsDescribedIsAProblemThatNamesWhatWasWrong() {
@@ -124,49 +93,10 @@ class ErrorsIT {
             withoutAQuorum(cluster);
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
+        provoked.addAll(errors.provoked());
         provoked.addAll(ELSEWHERE);
         provoked.addAll(TOO_COSTLY);
-        assertThat(provoked).isEqualTo(described(false));
-    }
-
-    @Test
-    void everyErrorThatIsDescribedOfTokensIsAProblemThatNamesWhatWasWrong() {
-        Guarded guarded = Guarded.make(directory, null);
-        String wrong = "Bearer " + "x".repeat(43);
-        try (ProcessCluster cluster =
-                ProcessCluster.up(new Synod(directory, guarded.environment()), "--acceptors", "1")) {
-            for (String error : described(true)) {
-                switch (example(error).path("type").asString()) {
-                    case NO_TOKEN -> expect(error, call(cluster, error, ""), "takes a token of the role ");
-                    case ROLE_TOO_SMALL -> {
-                        String small = "Bearer " + guarded.token("reader");
-                        Await.until("tokens of this address are looked at again", SOON,
-                                () -> call(cluster, error, small).statusCode() != 429);
-                        expect(error, call(cluster, error, small), "the token of reader has the role reader");
-                    }
-                    default -> {
-                        // The limit relents with time, so a further call might be looked at again.
-                        AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
-                        Await.until("too many wrong tokens came", SOON, () -> {
-                            last.set(call(cluster, error, wrong));
-                            return last.get().statusCode() == 429;
-                        });
-                        expect(error, last.get(), "too many wrong tokens came from your address");
-                    }
-                }
-            }
-            assertThat(cluster.exceptionsLogged()).isEmpty();
-        }
-        assertThat(provoked).isEqualTo(described(true));
-    }
-
-    /** Calls what an error is described of, with a token or without. */
-    private HttpResponse<String> call(ProcessCluster cluster, String error, String authorization) {
-        String[] parts = error.split(" ");
-        HttpRequest.Builder request = request(cluster, LEARNER, parts[1].replaceAll("\\{\\w+}", "1"))
-                .method(parts[0], parts[0].equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}"))
-                .header("Content-Type", "application/json");
-        return send((authorization.isEmpty() ? request : request.header("Authorization", authorization)).build());
+        assertThat(provoked).isEqualTo(errors.described(false));
     }
 
     private void submissions(ProcessCluster cluster) {
@@ -283,7 +213,7 @@ class ErrorsIT {
                 + "Connection: close")) {
             String json = answer.body().substring(answer.body().indexOf('{'), answer.body().lastIndexOf('}') + 1);
             assertThat(answer.head()).contains("application/problem+json");
-            expect("GET /ws/values " + status, answer.status(), json, words);
+            errors.expect("GET /ws/values " + status, answer.status(), json, words);
         }
     }
 
@@ -322,56 +252,6 @@ class ErrorsIT {
             return put(cluster, "1").statusCode() == 429;
         });
         return held.get();
-    }
-
-    /** A checkpoint whose body is not sent until {@link #end}. */
-    private static final class HeldUpload implements AutoCloseable {
-
-        private final Socket socket;
-
-        HeldUpload(int port) {
-            try {
-                socket = new Socket(InetAddress.getLoopbackAddress(), port);
-                socket.setSoTimeout((int) SOON.toMillis());
-                send("PUT /api/checkpoints/1 HTTP/1.1\r\nHost: localhost:" + port + "\r\nContent-Length: 1\r\n\r\n");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        private void send(String text) throws IOException {
-            socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
-        }
-
-        boolean isAnswered() {
-            try {
-                return socket.getInputStream().available() > 0;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        /** Returns the first line of the answer. */
-        String end() {
-            try {
-                if (!isAnswered()) {
-                    send("x");
-                }
-                return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
-                        .readLine();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        @Override
-        public void close() {
-            try {
-                socket.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 
     private void requestsThatNoCallTakes(ProcessCluster cluster) {
@@ -478,21 +358,7 @@ class ErrorsIT {
     }
 
     private void expect(String error, HttpResponse<String> answer, String words) {
-        assertThat(answer.headers().firstValue("Content-Type")).as(error).hasValue("application/problem+json");
-        expect(error, answer.statusCode(), answer.body(), words);
-    }
-
-    private void expect(String error, int status, String body, String words) {
-        String[] parts = error.split(" ");
-        assertThat(String.valueOf(status)).as("%s: %s", error, body).isEqualTo(parts[2]);
-        JsonNode example = example(error);
-        JsonNode problem = JSON.readTree(body);
-        assertThat(problem.path("status").asInt()).as(error).isEqualTo(status);
-        assertThat(problem.path("type").asString("")).as(error).isEqualTo(example.path("type").asString("none"));
-        assertThat(problem.path("title").asString("")).as(error).isEqualTo(example.path("title").asString("none"));
-        assertThat(problem.path("detail").asString("")).as(error).contains(words);
-        api.requireAnswer(parts[0] + " " + parts[1], status, "application/problem+json", body);
-        provoked.add(error);
+        errors.expect(error, answer, words);
     }
 
     private static void problem(HttpResponse<String> answer, int status, String type, String words) {
