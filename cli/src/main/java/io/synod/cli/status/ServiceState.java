@@ -47,7 +47,7 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
         if (process == null) {
             return of(name, null, Presence.DOWN, "is down", answer);
         }
-        String silence = isStarting(process) ? "is starting" : "does not answer";
+        String silence = isStarting(process, answer.isLate()) ? "is starting" : "does not answer";
         return of(name, process, Presence.RUNNING, answer.view() != null || answer.ready() ? null : silence, answer);
     }
 
@@ -79,8 +79,9 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
                 view, answer.nanos());
     }
 
-    private static boolean isStarting(ServiceProcess process) {
-        return process.startedAt().plus(START_MAX).isAfter(Instant.now());
+    /** A process that starts refuses connections at once. One that lets the time run out hangs, however young it is. */
+    private static boolean isStarting(ServiceProcess process, boolean isLate) {
+        return !isLate && process.startedAt().plus(START_MAX).isAfter(Instant.now());
     }
 
     public boolean runs() {
@@ -170,7 +171,8 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
             return report.presence() == Presence.DOWN ? "down" : "silent";
         }
         if (view.isMissingNode()) {
-            return report.ready() ? "ready" : process != null && isStarting(process) ? "starting" : "silent";
+            return report.ready() ? "ready"
+                    : process != null && isStarting(process, report.late()) ? "starting" : "silent";
         }
         if (!report.ready()) {
             return "not ready";

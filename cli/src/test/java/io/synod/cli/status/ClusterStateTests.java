@@ -7,14 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.cluster.ServiceProcess;
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cluster.ServiceCalls;
+import io.synod.health.Survey;
 import io.synod.health.Verdict;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import io.synod.udp.PeerAddress;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class ClusterStateTests {
@@ -50,6 +57,20 @@ class ClusterStateTests {
         assertThat(Verdict.of(state(acceptor, leader, starting, silent, down).report(), null)).hasToString(
                 "Working, not complete. learner-0 is starting; learner-1 does not answer; client-0 is down."
                         + " ./synod up starts what is down.");
+    }
+
+    @Test
+    void aYoungProcessThatTakesConnectionsAndDoesNotAnswerIsNotStarting() throws Exception {
+        try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Survey<JsonNode> survey = new Survey<>(ServiceCalls.plain(), "no token", Duration.ofMillis(100), 1_000,
+                    new JsonMapper()::readTree, Thread.ofVirtual().factory());
+            ServiceState young = ServiceState.of(new ServiceName(NodeType.LEARNER, 0),
+                    new ServiceProcess(43, "token", Instant.now()),
+                    survey.ask(List.of(new PeerAddress("127.0.0.1", hung.getLocalPort()))).getFirst());
+            assertThat(young.word()).isEqualTo("silent");
+            assertThat(Verdict.of(state(acceptor, leader, young).report(), null).toString())
+                    .contains("learner-0 does not answer");
+        }
     }
 
     /** It would answer nobody, and its store could not be given back to the version that it had. */
