@@ -4,6 +4,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import java.io.IOException;
+import java.net.ConnectException;
 
 /**
  * The calls that a client makes to one learner about streams. {@code toString} names the learner. An
@@ -45,6 +46,15 @@ public interface StreamCalls {
      */
     AppendFindings check(LogId log, AtomicAppend append) throws IOException, InterruptedException, ImpossibleException;
 
+    /** Says why a call has failed. The JDK's HTTP client gives no message for a connection that is refused. */
+    static String why(Exception failure) {
+        String message = failure.getMessage();
+        if (message != null) {
+            return message;
+        }
+        return failure instanceof ConnectException ? "it cannot be reached" : failure.toString();
+    }
+
     /** Asks a learner on the calling thread, and waits for the answer. */
     static LearnerAnswer ask(SubmissionEffect.Ask question) {
         try {
@@ -54,7 +64,7 @@ public interface StreamCalls {
                         new LearnerAnswer.Found(ask.learner().check(ask.log(), ask.append()));
             };
         } catch (IOException e) {
-            return new LearnerAnswer.Silent(String.valueOf(e.getMessage()));
+            return new LearnerAnswer.Silent(why(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new LearnerAnswer.Silent(e.toString());

@@ -9,6 +9,9 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Place;
 import io.synod.submission.SubmissionEffect.Ask;
 import io.synod.submission.SubmissionEffect.Remind;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -69,6 +72,29 @@ class LearnerQuestionsTests {
 
     private static StreamCalls askedBy(List<SubmissionEffect> effects) {
         return ((Ask) effects.getFirst()).learner();
+    }
+
+    /** The JDK's HTTP client reports a refused connection without a message. */
+    @Test
+    void aFailureWithoutAMessageIsStillExplained() {
+        assertThat(answerAfter(new ConnectException())).isEqualTo(new LearnerAnswer.Silent("it cannot be reached"));
+        assertThat(answerAfter(new EOFException())).isEqualTo(new LearnerAnswer.Silent("java.io.EOFException"));
+        assertThat(answerAfter(new IOException("it is busy"))).isEqualTo(new LearnerAnswer.Silent("it is busy"));
+    }
+
+    private static LearnerAnswer answerAfter(IOException failure) {
+        StreamCalls failing = new StreamCalls() {
+            @Override
+            public int streamLevel() throws IOException {
+                throw failure;
+            }
+
+            @Override
+            public AppendFindings check(LogId log, AtomicAppend append) throws IOException {
+                throw failure;
+            }
+        };
+        return StreamCalls.ask(new SubmissionEffect.AskCheck(1, failing, LOG, MOVE));
     }
 
     @Test

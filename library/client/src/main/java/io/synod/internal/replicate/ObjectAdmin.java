@@ -12,6 +12,7 @@ import io.synod.learner.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.HedgedCalls;
+import io.synod.submission.StreamCalls;
 import io.synod.submission.ValueOutcome.Decided;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -139,7 +140,7 @@ public final class ObjectAdmin {
                         .instance();
             }
             if (outcome instanceof HedgedCalls.Failed(SnapshotCalls learner, IOException e)) {
-                why = learner + " does not say whether the log is at protocol level 4: " + e.getMessage();
+                why = learner + " does not say whether the log is at protocol level 4: " + StreamCalls.why(e);
             }
         }
         throw new Failure.Refused(RefusalReason.MALFORMED, why);

@@ -10,6 +10,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.HedgedCalls;
+import io.synod.submission.StreamCalls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -379,7 +379,7 @@ public final class SnapshotStore {
                 return true;
             } catch (IOException | Spool.FileException | Failure e) {
                 // The spool fails too, if its file is damaged or the caller has stopped waiting and closed it.
-                refusal = learner + ": " + Objects.requireNonNullElse(e.getMessage(), "it cannot be reached");
+                refusal = learner + ": " + StreamCalls.why(e);
             }
         }
         throw new IOException(refusal);
