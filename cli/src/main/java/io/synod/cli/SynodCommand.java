@@ -40,6 +40,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -79,6 +80,12 @@ public final class SynodCommand implements Runnable {
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class,
             SecretsCommand.class, RunCommand.class, CompletionCommand.class, VersionCommand.class, HelpCommand.class);
 
+    /**
+     * The argument of these commands is a stream's name, which may begin with {@code @}. Picocli would replace such an
+     * argument by the words in the file of that name.
+     */
+    private static final Set<String> TAKE_A_STREAM = Set.of("streams", "erase");
+
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
     private CommandSpec spec;
@@ -110,7 +117,7 @@ public final class SynodCommand implements Runnable {
         for (Class<?> command : COMMANDS) {
             if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])
                     && command != HelpCommand.class) {
-                return commandLine(List.of(command));
+                return commandLine(List.of(command)).setExpandAtFiles(!TAKE_A_STREAM.contains(args[0]));
             }
         }
         return commandLine();

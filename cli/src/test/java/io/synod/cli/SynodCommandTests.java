@@ -8,8 +8,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 class SynodCommandTests {
 
@@ -83,6 +87,14 @@ class SynodCommandTests {
         }
         assertThat(execute("submit", "--deadlin", "1s")).isEqualTo(ExitStatus.USAGE.code());
         assertThat(err.toString()).contains("Unknown option: '--deadlin'").contains("; did you mean --deadline?");
+    }
+
+    @Test
+    void aNameThatBeginsWithAnAtSignIsNoFileOfArguments(@TempDir Path directory) throws IOException {
+        for (String name : new String[] {"@" + Files.writeString(directory.resolve("alice"), "bob"), "@@alice"}) {
+            ParseResult parsed = SynodCommand.commandLineFor("streams", name).parseArgs("streams", name);
+            assertThat(parsed.subcommand().matchedPositionalValue(0, "")).isEqualTo(name);
+        }
     }
 
     @Test
