@@ -71,7 +71,9 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
         String detail = detailOf(body);
         return "it answers " + status + (detail != null ? ": " + detail : "")
                 + (status == HttpURLConnection.HTTP_UNAUTHORIZED
-                        ? "; a service shows the token of paxos.security.http-token-file" : "");
+                        ? "; a command shows the token of --token-file, an application that of synod.token-file, and"
+                                + " a service that of paxos.security.http-token-file"
+                        : "");
     }
 
     private static @Nullable String detailOf(byte[] body) {

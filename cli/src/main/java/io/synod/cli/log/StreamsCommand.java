@@ -10,6 +10,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.Ranges;
 import io.synod.cluster.ServiceCalls;
 import io.synod.internal.Failure;
+import io.synod.internal.read.LearnerCalls;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.StreamLists;
 import io.synod.protocol.Bytes;
@@ -19,8 +20,8 @@ import io.synod.protocol.stream.StreamListing;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -73,13 +74,23 @@ public final class StreamsCommand implements Callable<Integer> {
         // This call explains a cluster that has no learner to ask.
         var _ = roster.learner(null);
         Learners learners = Learners.at(calls, roster.learners().stream().map(Sighting::http).toList());
-        try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-            print(learners, new PositionWriter(out), spec.commandLine().getErr());
+        try {
+            // Standard output belongs to the process, so it stays open.
+            print(learners, new PositionWriter(new FileOutputStream(FileDescriptor.out)), spec.commandLine().getErr());
         } catch (Failure e) {
-            throw new CommandFailure(e.getCause() == null ? ExitStatus.FAILED : ExitStatus.UNREACHABLE,
-                    String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(statusOf(e), String.valueOf(e.getMessage()), e);
         }
         return ExitStatus.OK.code();
+    }
+
+    private static ExitStatus statusOf(Failure failure) {
+        if (!(failure.getCause() instanceof LearnerCalls.NotOpenedException refusal)) {
+            return ExitStatus.UNREACHABLE;
+        }
+        return switch (refusal.end().code()) {
+            case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> ExitStatus.REFUSED;
+            default -> ExitStatus.FAILED;
+        };
     }
 
     private void print(Learners learners, PositionWriter lines, PrintWriter err)

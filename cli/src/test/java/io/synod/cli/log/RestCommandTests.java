@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code trim} and {@code rejoin} against a service that answers as the test says. */
+/** {@code trim}, {@code rejoin} and {@code streams} against a service that answers as the test says. */
 class RestCommandTests {
 
     private record Canned(int status, String body) {}
@@ -53,7 +54,7 @@ class RestCommandTests {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
-        if (!exchange.getRequestURI().getPath().matches("/actuator/(trim|rejoin)")) {
+        if (!exchange.getRequestURI().getPath().matches("/actuator/(trim|rejoin)|/peer/stream-list")) {
             // This service does not say who the members are, so commands go by the file.
             exchange.sendResponseHeaders(404, -1);
             exchange.close();
@@ -172,6 +173,13 @@ class RestCommandTests {
         assertThat(execute("rejoin", "learner", "1")).isEqualTo(ExitStatus.USAGE.code());
         stopLearner();
         assertThat(execute("rejoin", "acceptor", "1")).isEqualTo(ExitStatus.UNREACHABLE.code());
+    }
+
+    @Test
+    void streamsWithoutATokenIsRefusedAndNamesTheOption() throws IOException {
+        answers.addAll(Collections.nCopies(3, new Canned(401, "{\"detail\":\"it takes a token\"}")));
+        assertThat(execute("streams")).isEqualTo(ExitStatus.REFUSED.code());
+        assertThat(err.toString()).contains("it takes a token", "--token-file");
     }
 
     private int execute(String... args) throws IOException {

@@ -46,7 +46,7 @@ public interface LearnerCalls extends SnapshotCalls {
             this.code = end.code();
         }
 
-        Disconnection end() {
+        public Disconnection end() {
             return new Disconnection(code, String.valueOf(getMessage()));
         }
     }

@@ -34,7 +34,8 @@ public final class StreamLists {
     /**
      * Returns a page that covers all that was delivered anywhere before the call.
      *
-     * @throws Failure if no learner gives the page. It has a cause only if no learner has answered at all
+     * @throws Failure if no learner gives the page. Its cause is a {@link LearnerCalls.NotOpenedException} if a
+     *     learner has refused, and another exception if no learner has answered at all
      */
     public static StreamListing page(Learners learners, Map<String, String> query) throws InterruptedException {
         Failure failure = null;
@@ -44,7 +45,7 @@ public final class StreamLists {
                 return page;
             }
             if (outcome instanceof HedgedCalls.Failed(LearnerCalls learner, IOException why)
-                    && (failure == null || failure.getCause() != null)) {
+                    && (failure == null || !(failure.getCause() instanceof LearnerCalls.NotOpenedException))) {
                 failure = failureOf(learner, why);
             }
         }
@@ -56,6 +57,7 @@ public final class StreamLists {
             return new Failure("no learner answers (" + learner + ": " + why + ")", why);
         }
         return new Failure(refusal.end().code() == HttpURLConnection.HTTP_NOT_FOUND
-                ? learner + " runs a version that cannot list streams; upgrade the servers" : refusal.end().reason());
+                ? learner + " runs a version that cannot list streams; upgrade the servers" : refusal.end().reason(),
+                refusal);
     }
 }
