@@ -169,7 +169,7 @@ public final class History {
         erasures.judge(violations);
         ConsumerJudge.judge(content, known, erasures, violations);
         answers.reads.stream().filter(read -> read.log.equals(content.log.id))
-                .forEach(read -> ReadJudge.judge(read, content, logs, erasures, violations));
+                .forEach(read -> ReadJudge.judge(read, content, known, logs, erasures, violations));
         objects.forEach((object, calls) -> ObjectJudge.judge(object, calls, content, logs, violations));
         locks.forEach((lock, calls) -> LockJudge.judge(lock, calls, content, logs, violations));
     }

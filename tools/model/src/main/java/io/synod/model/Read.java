@@ -50,6 +50,9 @@ public final class Read {
     String log = "";
     @Nullable
     String namedLog;
+    /** The place that a list of streams gave for the last value of the selection; null for any other read. */
+    @Nullable
+    Place listed;
     boolean isLinearizable;
     private final Clock clock;
     private final Answers answers;
@@ -76,6 +79,19 @@ public final class Read {
             log = logId;
             ranges.set(0, new Range(from, 0));
             return this;
+        }
+    }
+
+    /**
+     * A list of this log's streams gives this place for the selection's last value, which may be erased. Record this in
+     * place of {@link #from}.
+     *
+     * @return this read
+     */
+    public Read listed(String logId, Place last) {
+        synchronized (clock) {
+            listed = last;
+            return from(logId, last.plus(1));
         }
     }
 

@@ -7,13 +7,18 @@ final class ReadJudge {
 
     private ReadJudge() {}
 
-    static void judge(Read read, Content content, Logs logs, ErasureJudge erasures, Violations violations) {
+    static void judge(Read read, Content content, Reconstruction known, Logs logs, ErasureJudge erasures,
+            Violations violations) {
         Place from = read.ranges().getFirst().from;
         if (logs.isForeign(read.namedLog, from, content.log)) {
             violations.add(Promise.ONE_LOG, "%s names %s of the log %s, and is answered by the log %s, which has not "
                     + "inherited that place", read, from, String.valueOf(read.namedLog), read.log);
         }
         Content.Selected selected = content.select(read.selection);
+        Place listed = read.listed;
+        if (listed != null && selected.between(listed, from).isEmpty() && known.isCovered(content.log, listed, from)) {
+            violations.add(Promise.COMPLETE_READ, "%s is told of a last value at %s, and there is none", read, listed);
+        }
         for (Read.Range range : read.ranges()) {
             List<Entry> due = selected.between(range.from, range.next);
             // Every value that the reader returned is among these entries, so equal numbers mean equal values.

@@ -193,6 +193,20 @@ class ErasurePromisesTests {
     }
 
     @Test
+    void aListGivesTheLastValueOfAStreamEvenIfItIsErased() {
+        write(1, "a", "s");
+        write(2, "b", "s");
+        write(3, "c", "t");
+        scene.readAll("L1", "a", "b", "c");
+        history.erase("operator", "s", null).acknowledged("L1", 4);
+        history.read("lister", Selection.of("s")).listed("L1", at(2)).endedLinearizable();
+        assertThat(scene.broken()).isEmpty();
+        history.read("lister", Selection.of("s")).listed("L1", at(1)).endedLinearizable();
+        history.read("lister", Selection.of("s")).listed("L1", at(3)).endedLinearizable();
+        assertThat(scene.broken()).containsExactly(Promise.LINEARIZABLE_READ, Promise.COMPLETE_READ);
+    }
+
+    @Test
     void aConsumerSkipsOnlyErasedValues() {
         Write.Consumer consumer = new Write.Consumer("worker", Selection.of("jobs"));
         write(1, "a", "jobs");
