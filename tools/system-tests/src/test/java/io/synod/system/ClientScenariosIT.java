@@ -186,6 +186,11 @@ class ClientScenariosIT {
     }
 
     @Test
+    void streamsAreListedAndErased() {
+        clients.each(driver -> ClientErasures.listAndErase(replicas, driver));
+    }
+
+    @Test
     void competingLoopsOfReadDecideAndAppendLoseNoUpdate() {
         int loops = 6;
         clients.each(driver -> {

@@ -98,6 +98,31 @@ public record Connection(Driver driver, String url, Duration timeout, Codec code
                     JSON.convertValue(entry.path("headers"),
                             JSON.getTypeFactory().constructMapType(Map.class, String.class, String.class)));
         }
+
+        /** Returns whether the client has said that the value is erased, so that the driver has left it out. */
+        public boolean isErased() {
+            return value.isMissingNode();
+        }
+    }
+
+    /** A stream with the position of its last value. */
+    public record Listed(String name, Position position) {}
+
+    /** A page of the list of streams, and the name after which the list goes on; null at its end. */
+    public record StreamPage(List<Listed> streams, @Nullable String next) {}
+
+    /**
+     * An erasure, and how far the members have got with it.
+     *
+     * @param found whether the learner retains a value of the stream; null if the client has not said
+     */
+    public record Erasure(Position position, boolean isComplete, List<String> missing, @Nullable Boolean found) {
+
+        private static Erasure of(JsonNode told) {
+            return new Erasure(Position.of(told.path("position")), told.required("isComplete").asBoolean(),
+                    told.required("missing").valueStream().map(JsonNode::asString).toList(),
+                    told.hasNonNull("found") ? told.path("found").asBoolean() : null);
+        }
     }
 
     /** The values of a read, and the position up to which the log was read. */
@@ -147,6 +172,34 @@ public record Connection(Driver driver, String url, Duration timeout, Codec code
     /** Follows the log. An event is an {@link Entry}, or has a position in its field {@code current}. */
     public Call follow(List<String> streams, @Nullable Position from) {
         return driver.start(reading("follow", streams, from));
+    }
+
+    /** Returns a page of the list of streams. */
+    public StreamPage list(String prefix, @Nullable String after, int limit) throws IOException, InterruptedException {
+        JsonNode page =
+                driver.start(request("list").put("prefix", prefix).put("after", after).put("limit", limit)).result();
+        return new StreamPage(page.required("streams").valueStream()
+                .map(stream -> new Listed(stream.required("name").asString(), Position.of(stream.path("position"))))
+                .toList(), page.hasNonNull("next") ? page.path("next").asString() : null);
+    }
+
+    /** Erases a stream up to a position; null stands for all its values so far. */
+    public Erasure erase(String stream, @Nullable Position upTo) throws IOException, InterruptedException {
+        return erasureOf(request("erase").put("stream", stream).put("upTo", upTo == null ? null : upTo.toString()));
+    }
+
+    /** Asks how far the erasure at a position has come. */
+    public Erasure erasure(Position position) throws IOException, InterruptedException {
+        return erasureOf(request("erasure").put("position", position.toString()));
+    }
+
+    /** Waits until the erasure at a position is complete. */
+    public Erasure awaitErasure(Position position) throws IOException, InterruptedException {
+        return erasureOf(request("awaitErasure").put("position", position.toString()));
+    }
+
+    private Erasure erasureOf(ObjectNode request) throws IOException, InterruptedException {
+        return Erasure.of(driver.start(request).result());
     }
 
     /** Begins the client's loop of read, decide and append, which appends the number of values as a text. */
