@@ -49,7 +49,8 @@ class TortureIT {
 
         assertThat(result.exit()).as("seed %s: %s%s", seed, result.out(), result.err()).isZero();
         assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("faults +[1-9]")
-                .containsPattern("lock +[1-9]");
+                .containsPattern("lock +[1-9]").containsPattern("erasures +[1-9]")
+                .containsPattern("every learner .* [1-9][0-9,]* read as erased");
         for (Client client : Client.values()) {
             boolean takesPart = !shape.equals("embedded") && client.obstacle(Synod.root()) == null;
             assertThat(result.out()).containsPattern(

@@ -101,12 +101,9 @@ final class Torture {
         if (findings.isEmpty()) {
             line("every door works again");
         }
-        doors.end();
-        await(doors::running, "the calls of these doors get no outcome");
-        if (findings.isEmpty()) {
-            doors.readAgain();
-            await(doors::idle, "not all learners can be read again");
-        }
+        runAlone(doors, doors::readAgain, "not all learners can be read again");
+        runAlone(doors, doors::eraseAll, "the last erasure does not come to its end");
+        runAlone(doors, doors::readAgain, "not all learners can be read after the last erasure");
         if (findings.isEmpty() && nemesis.isRecovering()) {
             findings.liveness("a recovery has not ended, so the history cannot be judged");
         }
@@ -114,6 +111,16 @@ final class Torture {
         if (findings.isEmpty() && !unread.isEmpty()) {
             findings.safety(List.of(unread.size() + " acknowledged values are at no learner, such as "
                     + unread.stream().limit(UNREAD_SHOWN_MAX).collect(Collectors.joining(", "))));
+        }
+    }
+
+    /** Ends the open doors, opens another, and waits until it has done its job. */
+    private void runAlone(Doors doors, Runnable opening, String otherwise) throws InterruptedException {
+        doors.end();
+        await(doors::running, "the calls of these doors get no outcome");
+        if (findings.isEmpty()) {
+            opening.run();
+            await(doors::idle, otherwise);
         }
     }
 
@@ -187,7 +194,8 @@ final class Torture {
                 String.format(Locale.ROOT, "delivered  %,10d    each once, at the same place at every learner",
                         entries),
                 String.format(Locale.ROOT, "lock       %,10d    holders, one at a time, with rising fencing numbers",
-                        doors.count(Count.HOLDERS))));
+                        doors.count(Count.HOLDERS)),
+                String.format(Locale.ROOT, "erasures   %,10d    acknowledged", doors.count(Count.ERASURES))));
         lines.addAll(doors.summary());
         return lines;
     }

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
                 "0:nothing went wrong",
                 "2:wrong command line",
                 Findings.CRASH + ":a process ended by itself, or a role failed",
-                Findings.SAFETY + ":a value was lost, doubled or out of order, or a lock held twice",
+                Findings.SAFETY + ":a value was lost, doubled, out of order or not erased, or a lock held twice",
                 Findings.LIVENESS + ":the healed cluster made no progress"
         })
 public final class TortureCommand implements Callable<Integer> {

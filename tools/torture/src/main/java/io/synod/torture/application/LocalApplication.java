@@ -4,6 +4,7 @@ import static io.synod.torture.application.LibraryFailures.guarded;
 
 import io.synod.Append;
 import io.synod.Codec;
+import io.synod.Erasure;
 import io.synod.History;
 import io.synod.Log;
 import io.synod.Position;
@@ -46,7 +47,7 @@ public final class LocalApplication implements Application, AutoCloseable {
     /** @param synod is closed together with this application */
     public LocalApplication(Synod synod) {
         this.synod = synod;
-        this.log = synod.log(Codec.TEXT);
+        this.log = synod.log(Codec.TEXT).withErased();
         this.subscriptions = new Subscriptions(log);
         this.register = new OpenCopy<>(synod, REGISTER,
                 () -> synod.replicate(REGISTER, Register.class, new Register.InMemory()), Replicated::close);
@@ -107,6 +108,19 @@ public final class LocalApplication implements Application, AutoCloseable {
     @Override
     public Page follow(Selection selection, Mark from) throws CallFailure, InterruptedException {
         return guarded(() -> subscriptions.follow(selection, from));
+    }
+
+    @Override
+    public @Nullable Mark lastOf(String stream) throws CallFailure, InterruptedException {
+        return guarded(() -> log.listStreams(stream, null, 1)).streams().stream()
+                .filter(listed -> listed.name().equals(stream)).map(listed -> markOf(listed.position())).findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public Mark erase(String stream, @Nullable Mark upTo) throws CallFailure, InterruptedException {
+        Erasure erasure = guarded(() -> upTo == null ? log.erase(stream) : log.erase(stream, positionOf(upTo)));
+        return new Mark(position().log(), new Place(erasure.instance(), 0));
     }
 
     @Override
@@ -187,7 +201,8 @@ public final class LocalApplication implements Application, AutoCloseable {
     }
 
     static Item itemOf(StreamEntry<String> entry) {
-        return new Item(markOf(entry.position()), Payload.idOf(entry.value()));
+        return new Item(markOf(entry.position()), entry.isErased() ? null : Payload.idOf(entry.value()),
+                entry.streams());
     }
 
     static Mark markOf(Position position) {

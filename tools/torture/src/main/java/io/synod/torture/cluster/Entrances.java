@@ -34,6 +34,9 @@ public interface Entrances {
      */
     List<Path> applications();
 
+    /** Returns the data directories of the present acceptors and learners. */
+    List<Path> stores();
+
     /**
      * Returns whether a learner may rightly lack a part of the log (rule S12), because it has begun on an empty
      * directory or from a backup. Once true for a name, the answer stays true.

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps track of the hosts of a tortured cluster: which host has taken the place of which founding process, which hosts
@@ -207,6 +208,16 @@ public final class Hosts implements Entrances {
     private List<Entrance> entrances(Predicate<NodeType> wanted) {
         return present().stream().filter(service -> wanted.test(service.type()))
                 .map(service -> new Entrance(service.toString(), cluster.httpPort(service))).toList();
+    }
+
+    @Override
+    public List<Path> stores() {
+        return Stream.concat(hosting(RoleType.ACCEPTOR).map(cluster::acceptorStore),
+                hosting(RoleType.LEARNER).map(cluster::learnerStore)).toList();
+    }
+
+    private Stream<ServiceName> hosting(RoleType role) {
+        return present().stream().filter(service -> service.type().hosts(role));
     }
 
     @Override

@@ -27,6 +27,9 @@ record Beat(long number, Style style, boolean hasKeys, String rivals) {
     /** An unknown write to a stream excuses every later conflict there, so the contest moves on to fresh streams. */
     private static final int BEATS_A_CONTEST = 50;
     private static final int SEATS = 3;
+    private static final String PERSON = "person-";
+    private static final int PERSONS = 2;
+    private static final int BEATS_A_GENERATION = 300;
     private static final long ORIGIN_NANOS = System.nanoTime();
 
     /** Returns the beat that has come last. */
@@ -55,6 +58,15 @@ record Beat(long number, Style style, boolean hasKeys, String rivals) {
     /** Returns one of the few streams for which writers contend at this time. */
     String seat(int offset) {
         return "seat-" + rivals + "-" + number / BEATS_A_CONTEST + "-" + (number + offset) % SEATS;
+    }
+
+    /** Draws one of the few streams that are erased at this time. */
+    String person() {
+        return PERSON + number / BEATS_A_GENERATION + "-" + User.draw(PERSONS);
+    }
+
+    static boolean isPerson(String stream) {
+        return stream.startsWith(PERSON);
     }
 
     /** Returns the service for an attempt, counted from 0. Each further attempt goes to another service. */

@@ -151,11 +151,36 @@ final class ClientCalls implements LogCalls {
                 selection, from);
     }
 
+    @Override
+    public @Nullable Mark lastOf(String stream) throws IOException, InterruptedException {
+        try {
+            return connection().list(stream, null, 1).streams().stream().filter(listed -> listed.name().equals(stream))
+                    .map(listed -> markOf(listed.position())).findFirst().orElse(null);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public Mark erase(String stream, @Nullable Mark upTo) throws IOException, InterruptedException {
+        try {
+            Position last = upTo == null ? null : new Position(upTo.log(), upTo.place());
+            return markOf(connection().erase(stream, last).position());
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
     private static Page pageOf(List<Entry> entries, Mark next) {
-        return new Page(entries.stream().filter(entry -> !ObjectValues.isOfObject(entry.value().asString()))
-                .map(entry -> new Item(markOf(entry.position()), Payload.idOf(
-                        new String(Base64.getDecoder().decode(entry.value().asString()), StandardCharsets.UTF_8))))
+        return new Page(entries.stream()
+                .filter(entry -> entry.isErased() || !ObjectValues.isOfObject(entry.value().asString()))
+                .map(entry -> new Item(markOf(entry.position()), entry.isErased() ? null : idOf(entry),
+                        entry.streams()))
                 .toList(), next);
+    }
+
+    private static String idOf(Entry entry) {
+        return Payload.idOf(new String(Base64.getDecoder().decode(entry.value().asString()), StandardCharsets.UTF_8));
     }
 
     private static Mark markOf(Position position) {

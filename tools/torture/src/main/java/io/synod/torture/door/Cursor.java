@@ -5,6 +5,7 @@ import io.synod.model.Read;
 import io.synod.model.Selection;
 import io.synod.torture.application.Mark;
 import io.synod.torture.door.Tally.Count;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cursor {
 
-    private final User user;
+    final User user;
     private final String reader;
     private final Selection selection;
     private Mark next;
@@ -52,6 +53,22 @@ final class Cursor {
     void returned(Mark at, String id) {
         readOf(at.log()).returned(at.place(), id);
         user.stage.wasRead(id);
+        pass(at);
+    }
+
+    /** The reader was told that a value is erased. */
+    void returnedErased(Mark at, List<String> streams) {
+        readOf(at.log()).returnedErased(at.place(), streams);
+        user.tally.add(Count.READ_AS_ERASED, 1);
+        pass(at);
+    }
+
+    /** The following values of a log come from a learner that had delivered an instance before it was asked. */
+    void servedAfter(String log, long instance) {
+        readOf(log).servedAfter(instance);
+    }
+
+    private void pass(Mark at) {
         values++;
         user.tally.add(Count.READ, 1);
         advance(at.log(), at.place().plus(1));

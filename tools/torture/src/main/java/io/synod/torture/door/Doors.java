@@ -48,6 +48,8 @@ public final class Doors implements AutoCloseable {
             addWriters();
         }
         add("synod submit", "submit", SubmitDoor::new);
+        add("POST /api/erasures", "erasures", user -> new EraseDoor(user, new HttpErasures(user)));
+        add("synod erase", "erase", user -> new EraseDoor(user, new CommandErasures(user)));
         int members = stage.entrances.applications().size();
         for (int i = 0; i < (members == 0 ? 2 : 1); i++) {
             LocalApplication application = new LocalApplication(Synod.connect(stage.entrances.clusterFile()));
@@ -114,6 +116,7 @@ public final class Doors implements AutoCloseable {
                 user -> new ReadDoor(user, selection(turn, turn), 1_000, new LibraryReads(user, host, false)));
         add(kind + " follows", name + "-follow",
                 user -> new ReadDoor(user, selection(turn + 1, turn), 300, new LibraryReads(user, host, true)));
+        add(kind + " erases", name + "-erase", user -> new EraseDoor(user, new LibraryErasures(host)));
     }
 
     private void add(String kind, String name, Function<User, Door> door) {
@@ -151,6 +154,13 @@ public final class Doors implements AutoCloseable {
         wholeLog.beginAgain();
         threads.clear();
         threads.add(new DoorThread(wholeReader, wholeLog));
+        start();
+    }
+
+    /** Opens one door, which erases all persons and searches the members' files. All doors must have ended. */
+    public void eraseAll() {
+        threads.clear();
+        add("last erasure", "last", user -> new LastErasure(user, connections::getFirst));
         start();
     }
 

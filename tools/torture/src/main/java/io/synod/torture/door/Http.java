@@ -106,6 +106,12 @@ final class Http {
         return new Place(fields.required("instance").asLong(), index.isNumber() ? index.asInt() : Place.INDEX_UNKNOWN);
     }
 
+    /** Returns the place in a text such as {@code 42:7}. */
+    static Place placeOf(String text) {
+        String[] parts = text.split(":", 2);
+        return new Place(Long.parseLong(parts[0]), Integer.parseInt(parts[1]));
+    }
+
     /** Returns what an answer with the status of an error means. */
     static CallFailure failure(Entrance from, HttpResponse<String> answer) throws IOException {
         String why = from.name() + " answers " + answer.statusCode() + " " + answer.body();

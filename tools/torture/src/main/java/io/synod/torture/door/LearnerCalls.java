@@ -30,6 +30,10 @@ record LearnerCalls(User user, Entrance learner, Beginnings.@Nullable Beginning 
         this(user, learner, user.stage.beginnings.of(learner.name()));
     }
 
+    static LearnerCalls atAny(User user) throws IOException {
+        return new LearnerCalls(user, Http.choose(user.stage.entrances.readers(), User.draw(Integer.MAX_VALUE)));
+    }
+
     /** Returns the page at a cursor. Each of the further parameters begins with an ampersand. */
     JsonNode page(Cursor cursor, String parameters) throws IOException, InterruptedException {
         return Http.parse(get("/api/values?" + cursor.query() + parameters, "application/json", cursor.next()));
@@ -94,8 +98,7 @@ record LearnerCalls(User user, Entrance learner, Beginnings.@Nullable Beginning 
 
     /** Returns where the page after this page begins. */
     static Mark nextOf(JsonNode page) throws IOException {
-        String[] parts = page.required("next").asString().split(":", 2);
-        return new Mark(logOf(page, "logId"), new Place(Long.parseLong(parts[0]), Integer.parseInt(parts[1])));
+        return new Mark(logOf(page, "logId"), Http.placeOf(page.required("next").asString()));
     }
 
     /** Returns whether a page has reached the end of its learner's log. */
@@ -106,9 +109,33 @@ record LearnerCalls(User user, Entrance learner, Beginnings.@Nullable Beginning 
     /** Records a value of an answer, unless it belongs to a replicated object. */
     static void give(Cursor cursor, String log, JsonNode value) {
         String text = value.required("value").asString();
-        if (!ObjectValues.isOfObject(text)) {
-            cursor.returned(new Mark(log, Http.placeOf(value)), Payload.idOf(text));
+        Mark at = new Mark(log, Http.placeOf(value));
+        if (value.path("erased").asBoolean(false)) {
+            if (!text.isEmpty() || !value.path("headers").isEmpty()) {
+                cursor.user.stage.referee.safety("an erased value has bytes or headers: " + value);
+            }
+            cursor.returnedErased(at, value.path("streams").valueStream().map(JsonNode::asString).toList());
+        } else if (!ObjectValues.isOfObject(text)) {
+            cursor.returned(at, Payload.idOf(text));
         }
+    }
+
+    /**
+     * Records a page, which must hide the values of the erasures that its learner had delivered.
+     *
+     * @param told an end of the log that the same learner had told before it was asked for the page
+     */
+    static void givePage(Cursor cursor, JsonNode page, Mark told) throws IOException {
+        String log = logOf(page, "logId");
+        // A learner that has restarted since may not have delivered that far again.
+        long delivered = Math.min(told.place().instance() - 1, page.required("lastInstance").asLong());
+        cursor.servedAfter(log, log.equals(told.log()) ? delivered : 0);
+        givePage(cursor, page);
+    }
+
+    /** Returns the end of the log as far as the learner of a page has delivered it. */
+    static Mark endOf(JsonNode page) throws IOException {
+        return new Mark(logOf(page, "logId"), new Place(page.required("lastInstance").asLong() + 1, 0));
     }
 
     /** Records a page that was read oldest first. */

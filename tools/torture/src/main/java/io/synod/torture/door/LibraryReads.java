@@ -35,7 +35,14 @@ record LibraryReads(User user, LogHost host, boolean follows) implements ReadDoo
     }
 
     private static void give(Cursor cursor, LogCalls.Page page) {
-        page.items().forEach(item -> cursor.returned(item.at(), item.id()));
+        for (LogCalls.Item item : page.items()) {
+            String id = item.id();
+            if (id == null) {
+                cursor.returnedErased(item.at(), item.streams());
+            } else {
+                cursor.returned(item.at(), id);
+            }
+        }
         cursor.reached(page.next());
     }
 }

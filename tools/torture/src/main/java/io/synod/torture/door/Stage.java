@@ -29,6 +29,7 @@ public final class Stage {
     final Referee referee;
     final DeliveryStats deliveries;
     final Beginnings beginnings;
+    final Secrets secrets = new Secrets();
     private final Map<String, Runnable> awaited = new ConcurrentHashMap<>();
     private @Nullable Mark frontier;
     private volatile boolean hasForgotten;

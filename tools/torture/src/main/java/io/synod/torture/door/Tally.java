@@ -16,11 +16,14 @@ public final class Tally {
         UNKNOWN,
         OPEN,
         READ,
+        READ_AS_ERASED,
         LINEARIZABLE_READS,
         RESULTS,
         UPDATES,
         QUERIES,
         HOLDERS,
+        LISTS,
+        ERASURES,
         FAILED_CALLS
     }
 

@@ -29,6 +29,7 @@ final class User {
     /** Records an attempt, before the product can know of it. */
     Attempt begin(Write write) {
         tally.add(Count.OPEN, write.values().size());
+        stage.secrets.note(write);
         return new Attempt(write, stage.history.write(name, write), System.nanoTime());
     }
 

@@ -25,7 +25,8 @@ final class WholeLogDoor implements Door {
     /** A learner in one of these states has stopped for good, and neither a new log nor new members explain that. */
     private static final Set<String> FAILED = Set.of("BELOW_TRIM", "HASH_DIFFERS", "TWO_VALUES", "STORE_FAILED");
 
-    private record Reader(Cursor cursor, Deliveries.Sequence sequence) {}
+    /** @param began how far the learner had delivered when the reader began */
+    private record Reader(Cursor cursor, Deliveries.Sequence sequence, Mark began) {}
 
     /** In an epoch, a learner has delivered all before the end that the log had. */
     private record Reached(Beginnings.Epoch epoch, Mark end) {}
@@ -144,7 +145,7 @@ final class WholeLogDoor implements Door {
         }
         return new Reader(new Cursor(user, user.name + " at " + name, Selection.ALL,
                 new Mark(LearnerCalls.logOf(page, "logId"), new Place(first, 0))),
-                deliveries.new Sequence(name, first));
+                deliveries.new Sequence(name, first), LearnerCalls.endOf(page));
     }
 
     private void readPages(LearnerCalls learner, Reader reader) throws IOException, InterruptedException {
@@ -157,7 +158,7 @@ final class WholeLogDoor implements Door {
                 reader.sequence.delivered(new Mark(log, Http.placeOf(value)), value.required("session").asString(),
                         value.required("number").asLong(), value.required("value").asString());
             }
-            LearnerCalls.givePage(reader.cursor, page);
+            LearnerCalls.givePage(reader.cursor, page, reader.began);
         } while (!LearnerCalls.isLast(page));
         if (page.path("stopped").isString() && FAILED.contains(
                 learner.get("/actuator/paxos").path("roles").path("learner").path("state").asString(""))) {

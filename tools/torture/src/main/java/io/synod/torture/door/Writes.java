@@ -5,6 +5,7 @@ import static io.synod.torture.door.User.draw;
 import io.synod.model.Selection;
 import io.synod.model.Write;
 import io.synod.torture.application.Mark;
+import io.synod.torture.application.Payload;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,19 @@ final class Writes {
             case 1 -> List.of(beat.seat(draw(2)));
             case 2, 3 -> List.of("topic-0", "topic-1");
             case 4, 5, 6, 7, 8 -> List.of("topic-" + draw(3));
+            case 9 -> List.of(beat.person());
+            case 10 -> List.of(List.of("topic-0", "topic-1", JOBS, beat.seat(0)).get(draw(4)), beat.person());
             default -> List.of();
         };
     }
 
     /** Returns a write of one value, without a key. */
     Write value(List<String> streams) {
-        return Write.of(new Write.Value(name + "#" + ++number, streams, null));
+        return Write.of(valueOf(name + "#" + ++number, streams));
+    }
+
+    private static Write.Value valueOf(String id, List<String> streams) {
+        return new Write.Value(streams.stream().anyMatch(Beat::isPerson) ? Payload.SECRET + id : id, streams, null);
     }
 
     /** Returns a write of one value. */
@@ -73,7 +80,7 @@ final class Writes {
         boolean contends = beat.style() == Beat.Style.CONTEST;
         List<Write.Value> values = new ArrayList<>(value(contends ? List.of(seat) : streams(beat)).values());
         for (int left = draw(BURST_MAX - 1); left > 0; left--) {
-            values.add(new Write.Value(name + "#" + number + "." + values.size(), streams(beat), null));
+            values.add(valueOf(name + "#" + number + "." + values.size(), streams(beat)));
         }
         Write write = Write.of(values.toArray(Write.Value[]::new));
         if (contends && read != null) {

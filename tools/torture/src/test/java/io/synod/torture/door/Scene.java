@@ -55,6 +55,11 @@ final class Scene implements Entrances, Stage.Referee {
     }
 
     @Override
+    public List<Path> stores() {
+        return List.of();
+    }
+
+    @Override
     public List<Entrance> writers() {
         return List.of();
     }
