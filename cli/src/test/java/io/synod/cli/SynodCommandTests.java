@@ -92,8 +92,10 @@ class SynodCommandTests {
     @Test
     void aNameThatBeginsWithAnAtSignIsNoFileOfArguments(@TempDir Path directory) throws IOException {
         for (String name : new String[] {"@" + Files.writeString(directory.resolve("alice"), "bob"), "@@alice"}) {
-            ParseResult parsed = SynodCommand.commandLineFor("streams", name).parseArgs("streams", name);
-            assertThat(parsed.subcommand().matchedPositionalValue(0, "")).isEqualTo(name);
+            for (String command : new String[] {"streams", "erase"}) {
+                ParseResult parsed = SynodCommand.commandLineFor(command, name).parseArgs(command, name);
+                assertThat(parsed.subcommand().matchedPositionalValue(0, "")).as(command).isEqualTo(name);
+            }
         }
     }
 
