@@ -68,7 +68,12 @@ final class LogRotation {
         List<LiveFileMetaData> files = db.getLiveFilesMetaData();
         return files.size() < SORTED_FILES_MAX
                 && files.stream().filter(file -> file.level() == 0).count() < UNCOMPACTED_FILES_MAX
-                && canOpen(directory.resolve("CURRENT"), SPARE_DESCRIPTORS);
+                && hasSpareDescriptors(directory);
+    }
+
+    /** Returns whether the process can open the files that a flush and a compaction need. */
+    static boolean hasSpareDescriptors(Path directory) {
+        return canOpen(directory.resolve("CURRENT"), SPARE_DESCRIPTORS);
     }
 
     /** Returns whether a file can be open this many times at once. */

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
@@ -42,7 +43,7 @@ import org.rocksdb.WriteOptions;
  * takes a sequence number that the log of writes skips, and a recovery of reused files may take that gap for the end of
  * the log (<a href="https://github.com/facebook/rocksdb/pull/12918">RocksDB's pull request 12918</a>).
  *
- * <p>One thread commits. Other threads may read, flush and delete files meanwhile, and must finish before
+ * <p>One thread commits. Other threads may read, flush, purge and delete files meanwhile, and must finish before
  * {@link #close}.
  */
 public final class RocksEngine implements AutoCloseable {
@@ -95,8 +96,10 @@ public final class RocksEngine implements AutoCloseable {
     private final WriteOptions synced = new WriteOptions().setSync(true);
     private final SortedFiles sortedFiles;
     private final RocksDB db;
+    private final FilePurge purge;
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private long begun;
+    private volatile LongSupplier freeBytes;
 
     private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes, List<byte[]> names)
             throws RocksDBException, IOException {
@@ -125,6 +128,8 @@ public final class RocksEngine implements AutoCloseable {
         familyOptions = new ColumnFamilyOptions().setCompressionType(CompressionType.NO_COMPRESSION)
                 .setTableFormatConfig(EngineVersion.portableTables().setBlockSize(sizes.blockBytes()))
                 .setWriteBufferSize(sizes.memtableBytes())
+                // An erasure rewrites whole files, so a merge makes none that is larger than a flush would.
+                .setTargetFileSizeBase(sizes.memtableBytes())
                 .setMaxWriteBufferNumber(sizes.memtablesMax());
         sortedFiles = new SortedFiles(directory, options, familyOptions, steps, FileChannel::open);
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
@@ -140,6 +145,8 @@ public final class RocksEngine implements AutoCloseable {
         rotation = options.recycleLogFileNum() > 0
                 ? new LogRotation(new LogGrowth(directory)::hasGrown, () -> LogRotation.isHarmless(db, directory))
                 : null;
+        freeBytes = directory.toFile()::getUsableSpace;
+        purge = new FilePurge(db, directory, families, rotation != null, sortedFiles, () -> freeBytes.getAsLong());
     }
 
     private static byte[] name(String name) {
@@ -171,6 +178,7 @@ public final class RocksEngine implements AutoCloseable {
     public static RocksEngine open(Path directory, StoreIdentity identity, Sizes sizes, byte[]... families)
             throws IOException {
         NativeCode.load(null);
+        SortedFiles.deleteLeftovers(directory);
         return open(directory, identity, Purpose.USE, sizes, families);
     }
 
@@ -261,6 +269,16 @@ public final class RocksEngine implements AutoCloseable {
 
     public RocksDB db() {
         return db;
+    }
+
+    /** Returns what removes dead records from this engine's files. */
+    public FilePurge purge() {
+        return purge;
+    }
+
+    /** Replaces the source from which a purge learns the disk's free bytes. Tests substitute a full disk. */
+    public void measureRoomBy(LongSupplier source) {
+        freeBytes = source;
     }
 
     /** Returns a column family. Index 0 is the family of the state records. */
@@ -359,6 +377,7 @@ public final class RocksEngine implements AutoCloseable {
     public void close() {
         families.forEach(ColumnFamilyHandle::close);
         db.close();
+        purge.close();
         closeOptions();
     }
 

@@ -44,8 +44,11 @@ public final class SortedFiles implements AutoCloseable {
 
     /** The name under which a file is written, beside the engine's directory. */
     private static final String FILE = "sorted.forming";
+    /** The name under which a {@link Patch} is written, by another thread. */
+    private static final String PATCH_FILE = "patch.forming";
 
     private final Path file;
+    private final Path patchFile;
     private final WriteSteps steps;
     private final Opener opener;
     private final EnvOptions environment;
@@ -55,10 +58,17 @@ public final class SortedFiles implements AutoCloseable {
 
     SortedFiles(Path engine, DBOptions options, ColumnFamilyOptions familyOptions, WriteSteps steps, Opener opener) {
         file = engine.resolveSibling(FILE);
+        patchFile = engine.resolveSibling(PATCH_FILE);
         this.steps = steps;
         this.opener = opener;
         environment = new EnvOptions().setWritableFileMaxBufferSize(steps.bytes()).setBytesPerSync(steps.bytes());
         this.options = new Options(options, familyOptions);
+    }
+
+    /** Deletes the files that a killed process left, since they may hold values that are erased later. */
+    static void deleteLeftovers(Path engine) throws IOException {
+        Files.deleteIfExists(engine.resolveSibling(FILE));
+        Files.deleteIfExists(engine.resolveSibling(PATCH_FILE));
     }
 
     /** Adds records to a column family, all or none. The records are durable on return. */
@@ -89,22 +99,70 @@ public final class SortedFiles implements AutoCloseable {
                 writer.put(key, value);
                 if (unsyncedBytes >= steps.bytes()) {
                     unsyncedBytes = 0;
-                    syncStep();
+                    syncStep(file);
                 }
             }
         });
     }
 
-    private void syncStep() throws IOException {
+    private void syncStep(Path path) throws IOException {
         FileChannel written;
         try {
-            written = opener.open(file, StandardOpenOption.WRITE);
+            written = opener.open(path, StandardOpenOption.WRITE);
         } catch (IOException e) {
             // The process may have too many files open, which must not fail the store. RocksDB syncs at the end.
             return;
         }
         try (written) {
             written.force(false);
+        }
+    }
+
+    /** Begins a patch. Only one may be open at a time. */
+    Patch patch() throws RocksDBException, IOException {
+        Files.deleteIfExists(patchFile);
+        Patch patch = new Patch();
+        try {
+            patch.writer.open(patchFile.toString());
+        } catch (RocksDBException e) {
+            patch.close();
+            throw e;
+        }
+        return patch;
+    }
+
+    /** A sorted file that replaces or deletes records, in the order of their keys. */
+    final class Patch implements AutoCloseable {
+
+        private final SstFileWriter writer = new SstFileWriter(environment, options);
+        private long unsyncedBytes;
+
+        void put(byte[] key, byte[] value) throws RocksDBException, IOException {
+            writer.put(key, value);
+            unsyncedBytes += value.length;
+            if (steps.awaitsEach() && unsyncedBytes >= steps.bytes()) {
+                unsyncedBytes = 0;
+                syncStep(patchFile);
+            }
+        }
+
+        void delete(byte[] key) throws RocksDBException {
+            writer.delete(key);
+        }
+
+        void finish() throws RocksDBException {
+            writer.finish();
+        }
+
+        /** Makes the finished patch a durable part of a column family. */
+        void addTo(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
+            db.ingestExternalFile(family, List.of(patchFile.toString()), whole);
+        }
+
+        @Override
+        public void close() throws IOException {
+            writer.close();
+            Files.deleteIfExists(patchFile);
         }
     }
 

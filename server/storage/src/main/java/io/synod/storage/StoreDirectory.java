@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     identity.properties     the store's owner ({@link StoreIdentity})
  *     engine/                 the engine's files
  *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
+ *     patch.forming             likewise, for records that an erasure replaces ({@link FilePurge})
  *     synced                  the last commit that was synced ({@link SyncedMark})
  *     reached                 a start found that all commits before this one were durable ({@link CommitTag})
  *     retention               the limits that a learner last ran with

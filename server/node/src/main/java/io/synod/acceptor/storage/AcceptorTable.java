@@ -58,6 +58,17 @@ interface AcceptorTable extends AutoCloseable {
      */
     void reclaim(long trimPoint);
 
+    /**
+     * Removes from the files each batch that was overwritten before the call, and each batch up to a trim point that is
+     * durable. Another thread may commit meanwhile.
+     *
+     * @throws IOException if the purge is not complete; it may be repeated
+     */
+    void purge(long trimPoint) throws IOException, InterruptedException;
+
+    /** Makes a running purge, and each later one, fail soon. Any thread may call it. */
+    void stopPurging();
+
     /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     void settle();
 

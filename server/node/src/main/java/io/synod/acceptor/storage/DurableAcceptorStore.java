@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * files may be opened again, since both are found before anything is synced.
  *
  * <p>One thread calls {@link #recover} and {@link #close}, the loop's thread calls {@link #commit}, and any thread may
- * call {@link #state}.
+ * call {@link #state} and {@link #purge}.
  */
 public final class DurableAcceptorStore implements AcceptorStore {
 
@@ -89,6 +89,8 @@ public final class DurableAcceptorStore implements AcceptorStore {
     /** The loop's thread holds this lock while it commits. */
     private final ReentrantLock inUse = new ReentrantLock();
     private boolean closed;
+    /** A purge holds this lock, so that the engine is not closed under it. */
+    private final ReentrantLock purging = new ReentrantLock();
 
     /**
      * @param path the store's directory, which is created if it is missing
@@ -314,7 +316,16 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     @Override
     public void purge(long trimPoint) throws IOException, InterruptedException {
-        throw new IOException("the store in " + path + " cannot purge its files");
+        purging.lockInterruptibly();
+        try {
+            AcceptorTable engine = table;
+            if (engine == null || failed) {
+                throw new IOException("the store in " + path + " is closed or has failed");
+            }
+            engine.purge(trimPoint);
+        } finally {
+            purging.unlock();
+        }
     }
 
     @Override
@@ -338,10 +349,18 @@ public final class DurableAcceptorStore implements AcceptorStore {
             // The disk does not answer, so the process ends without closing the engine.
             return;
         }
-        if (table != null && !failed) {
-            table.settle();
+        if (table != null) {
+            table.stopPurging();
         }
-        release();
+        purging.lock();
+        try {
+            if (table != null && !failed) {
+                table.settle();
+            }
+            release();
+        } finally {
+            purging.unlock();
+        }
     }
 
     private void release() {

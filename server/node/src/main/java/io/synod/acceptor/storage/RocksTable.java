@@ -10,6 +10,7 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.message.AcceptedEntry;
 import io.synod.runtime.Activities;
+import io.synod.storage.FilePurge;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
 
 /**
  * Keeps an acceptor's state in RocksDB. One column family has a record for each accepted instance, and another has the
@@ -213,13 +215,43 @@ final class RocksTable implements AcceptorTable {
     public void reclaim(long trimPoint) {
         long begunNanos = System.nanoTime();
         try {
-            db.deleteFilesInRanges(accepted, List.of(instanceKey(0), instanceKey(trimPoint + 1)), false);
+            deleteFilesUpTo(trimPoint);
             engine.flushIfLarge(accepted, FLUSH_BYTES_MIN);
         } catch (RocksDBException e) {
             // The range is already deleted, so compaction frees the space later.
             logger.warn("The space of the instances up to {} could not be freed yet: {}", trimPoint, e.toString());
         }
         Activities.record("trim", System.nanoTime() - begunNanos);
+    }
+
+    private void deleteFilesUpTo(long trimPoint) throws RocksDBException {
+        db.deleteFilesInRanges(accepted, List.of(instanceKey(0), instanceKey(trimPoint + 1)), false);
+    }
+
+    @Override
+    public void purge(long trimPoint) throws IOException, InterruptedException {
+        FilePurge purge = engine.purge();
+        try (WriteOptions synced = new WriteOptions().setSync(true)) {
+            // Whole files go first, so that no merge reads them.
+            deleteFilesUpTo(trimPoint);
+            if (purge.hasRecordBelow(accepted, trimPoint + 1)) {
+                // The file that held the trim's deletion is gone, and a file with trimmed batches is left.
+                db.deleteRange(accepted, synced, instanceKey(0), instanceKey(trimPoint + 1));
+            }
+            purge.retireLogs();
+            purge.merge(accepted);
+            if (purge.hasRecordBelow(accepted, trimPoint + 1)) {
+                throw new IOException("a trim during the purge has left batches up to instance " + trimPoint);
+            }
+            logger.debug("A purge rewrote {} bytes of the acceptor's files", purge.finish());
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot purge its files", e);
+        }
+    }
+
+    @Override
+    public void stopPurging() {
+        engine.purge().stop();
     }
 
     @Override

@@ -30,7 +30,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -82,6 +81,8 @@ public final class DurableLearnerStore implements LearnerStore {
     /** The store commits without pauses until this instance is durable. */
     private final AtomicLong awaitedInstance = new AtomicLong();
     private final StoredRecords records = new StoredRecords(this::found);
+    private final StoreErasures erasures;
+    private volatile NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
     private @Nullable StoreDirectory directory;
     private @Nullable LogTable table;
@@ -98,9 +99,6 @@ public final class DurableLearnerStore implements LearnerStore {
     private long told;
     private boolean failureTold;
     private @Nullable StoreDamage damageTold;
-    private @Nullable StoreDamage damageNoted;
-    private @Nullable SuspectLog suspectNoted;
-    private boolean noteFailureTold;
 
     /**
      * @param path the store's directory, which is created if it is missing
@@ -126,6 +124,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.continuation = continuation;
         this.opener = opener;
         this.pace = pace;
+        erasures = new StoreErasures(path, records, change -> hand(change, 0), () -> failure == null && !ending);
         thread.setDaemon(true);
     }
 
@@ -156,34 +155,13 @@ public final class DurableLearnerStore implements LearnerStore {
         records.open(engine);
         LogTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
-        return isContinued(loaded) ? truncated(opened, loaded, engine) : loaded;
+        return LogLoading.withoutEarlyNotes(engine, isContinued(loaded)
+                ? LogLoading.truncated(path, opened, engine, loaded, Objects.requireNonNull(continuation))
+                : loaded);
     }
 
     private boolean isContinued(LogTable.Loaded loaded) {
         return continuation != null && continuation.ends(loaded.logId());
-    }
-
-    /** Cuts the store back to the part that the new log takes over, since the new log has other instances after it. */
-    private LogTable.Loaded truncated(StoreDirectory opened, LogTable.Loaded loaded, LogTable engine)
-            throws IOException {
-        Continuation former = Objects.requireNonNull(continuation);
-        long last = former.lastOf(loaded.logId());
-        if (loaded.last() <= last) {
-            return loaded;
-        }
-        if (loaded.first() > 1 && loaded.snapshots().floorKey(last) == null) {
-            throw new StoreUnusableException("the store in " + path + " goes back to instance "
-                    + loaded.snapshots().firstKey() + " at the earliest, and paxos.cluster.continues names instance "
-                    + last);
-        }
-        Path aside = SetAside.keep(path, opened, engine, loaded, former);
-        log.warn("paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all"
-                + " that it held is set aside as a backup in {}, which synod restore takes. Delete it when nobody"
-                + " needs it", loaded.logId(), last, loaded.last(), aside);
-        engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));
-        return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), last,
-                new TreeMap<>(loaded.marks().headMap(last, true)),
-                new TreeMap<>(loaded.snapshots().headMap(last, true)));
     }
 
     private LearnerRecovery recover(StoreDirectory opened, LogTable.Loaded loaded) throws IOException {
@@ -195,12 +173,11 @@ public final class DurableLearnerStore implements LearnerStore {
                 loaded.snapshots(), wallMillis.getAsLong());
         kept = range;
         lastCommit = loaded.commit();
+        unfinished = Collections.unmodifiableNavigableMap(loaded.erasures());
         told = range.last();
-        StoreNotes remembered = new StoreNotes(opened);
+        StoreNotes remembered = new StoreNotes(path, opened);
         notes = remembered;
         damageTold = remembered.damage();
-        damageNoted = damageTold;
-        suspectNoted = remembered.suspectLog();
         records.begin(range, loaded.snapshots().keySet(), damageTold);
         LearnerSnapshot snapshot = range.base() == 0 ? null : records.loadSnapshot(range.base());
         // A damaged store's earlier reports no longer count, so the learner reports under a new storage id.
@@ -209,7 +186,7 @@ public final class DurableLearnerStore implements LearnerStore {
         LogId logId = isContinued(loaded) ? LogId.UNKNOWN : loaded.logId();
         return new LearnerRecovery(storageId, logId, snapshot,
                 () -> LongStream.rangeClosed(range.base() + 1, range.last()).mapToObj(this::replayed).iterator(),
-                damageTold, suspectNoted);
+                damageTold, remembered.suspectLog());
     }
 
     private Bytes replayed(long instance) {
@@ -250,6 +227,35 @@ public final class DurableLearnerStore implements LearnerStore {
     public void restore(LearnerSnapshot snapshot) {
         hand(new LogChange.Replaced(snapshot, new Mark(wallMillis.getAsLong(), 0)), snapshot.length());
         handedInstance = snapshot.instance();
+    }
+
+    @Override
+    public void beginErasure(long instance, Bytes batch) {
+        hand(new LogChange.ErasureBegun(instance, batch), 0);
+    }
+
+    @Override
+    public NavigableMap<Long, Bytes> unfinishedErasures() {
+        return unfinished;
+    }
+
+    @Override
+    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
+        erasures.rewrite(instances);
+    }
+
+    @Override
+    public void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
+        erasures.rewrite(snapshot);
+    }
+
+    /** Does nothing, because retention keeps the log after each snapshot. */
+    @Override
+    public void dropSnapshot(long instance) {}
+
+    @Override
+    public void purge(long through) throws IOException, InterruptedException {
+        erasures.purge(through);
     }
 
     private void hand(LogChange change, long length) {
@@ -306,10 +312,9 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private boolean isUntold() {
-        SuspectLog why = suspect;
         return told < records.stored() || failure != null && !failureTold
-                || !Objects.equals(damageTold, records.damage()) || !Objects.equals(damageNoted, records.damage())
-                || why != null && !why.equals(suspectNoted);
+                || !Objects.equals(damageTold, records.damage())
+                || Objects.requireNonNull(notes).lack(records.damage(), suspect);
     }
 
     private void commit() {
@@ -357,26 +362,8 @@ public final class DurableLearnerStore implements LearnerStore {
         }
     }
 
-    /** Notes damage and doubts for the next start. A failed note is tried again, and the failure is logged once. */
     private void note() {
-        StoreDamage damage = records.damage();
-        SuspectLog why = suspect;
-        try {
-            if (damage != null && !damage.equals(damageNoted)) {
-                Objects.requireNonNull(notes).note(damage);
-                damageNoted = damage;
-            }
-            if (why != null && !why.equals(suspectNoted)) {
-                Objects.requireNonNull(notes).note(why);
-                suspectNoted = why;
-            }
-        } catch (IOException e) {
-            if (!noteFailureTold) {
-                noteFailureTold = true;
-                log.error("The fault of the store in {} could not be recorded there ({}), and the learner tries again:"
-                        + " make sure that this learner is not started on that store meanwhile", path, e.toString());
-            }
-        }
+        Objects.requireNonNull(notes).update(records.damage(), suspect);
     }
 
     private void fail(Throwable cause) {
@@ -419,32 +406,6 @@ public final class DurableLearnerStore implements LearnerStore {
         Files.createDirectories(target);
         records.copyTo(target.resolve(opened.engine().getFileName()));
         opened.copyNotesTo(target);
-    }
-
-    @Override
-    public void beginErasure(long instance, Bytes batch) {}
-
-    @Override
-    public NavigableMap<Long, Bytes> unfinishedErasures() {
-        return Collections.emptyNavigableMap();
-    }
-
-    @Override
-    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
-        throw new IOException("this store cannot erase yet");
-    }
-
-    @Override
-    public void rewrite(LearnerSnapshot rewritten) throws IOException, InterruptedException {
-        throw new IOException("this store cannot erase yet");
-    }
-
-    @Override
-    public void dropSnapshot(long instance) {}
-
-    @Override
-    public void purge(long through) throws IOException, InterruptedException {
-        throw new IOException("this store cannot erase yet");
     }
 
     @Override

@@ -1,11 +1,32 @@
 package io.synod.learner.storage;
 
 import io.synod.learner.LearnerSnapshot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
+import java.util.NavigableSet;
+import java.util.concurrent.CountDownLatch;
 
 /** One change in a commit of a learner's store. */
 sealed interface LogChange {
+
+    /** Updates the instances of the snapshots that a store keeps. */
+    default void applyTo(NavigableSet<Long> snapshots) {
+        switch (this) {
+            case SnapshotTaken taken -> snapshots.add(taken.snapshot().instance());
+            case SnapshotDropped dropped -> snapshots.remove(dropped.instance());
+            case Replaced replaced -> {
+                snapshots.clear();
+                snapshots.add(replaced.snapshot().instance());
+            }
+            case Truncated truncated -> snapshots.tailSet(truncated.last(), false).clear();
+            case Appended unused -> {}
+            case Cut unused -> {}
+            case ErasureBegun unused -> {}
+            case ErasuresDropped unused -> {}
+            case Awaited unused -> {}
+        }
+    }
 
     /** The next instance was delivered. The window keeps the instance's record until it is durable. */
     record Appended(RecordWindow window, long instance, LogId logId) implements LogChange {
@@ -30,4 +51,13 @@ sealed interface LogChange {
 
     /** A peer's snapshot replaces the store's contents. */
     record Replaced(LearnerSnapshot snapshot, Mark mark) implements LogChange {}
+
+    /** An erasure is noted. Its instance, or a peer's snapshot at that instance, is the next change of the log. */
+    record ErasureBegun(long instance, Bytes batch) implements LogChange {}
+
+    /** The notes of the erasures from {@code first} on and below {@code end} are dropped. */
+    record ErasuresDropped(long first, long end) implements LogChange {}
+
+    /** Nothing changes, but a thread waits until the changes before this one are durable. */
+    record Awaited(CountDownLatch durable) implements LogChange {}
 }

@@ -25,6 +25,8 @@ import java.util.List;
  * <tr><td>{@code log}</td><td>the log, 8</td></tr>
  * <tr><td>{@code mark/} and an instance, 8</td><td>time in milliseconds since 1970, 8; bytes handed over up to it,
  *     8</td></tr>
+ * <tr><td>{@code erasure/} and an instance, 8</td><td>the batch of an erasure that is not purged yet; empty if the
+ *     store skipped to a peer's snapshot at that instance</td></tr>
  * <tr><td>(of the family {@code log}) instance, 8</td><td>how many runs, 4; each: session 12, first number 8, count 4,
  *     first index 4, bytes 4, offset in the batch 4, or -1 and the bytes; then the batch</td></tr>
  * <tr><td>(of the family {@code snapshots}) instance, 8</td><td>log 8, state</td></tr>
@@ -37,6 +39,7 @@ final class LogRecords {
     static final byte[] LOG = "log".getBytes(StandardCharsets.US_ASCII);
 
     private static final byte[] MARK = "mark/".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ERASURE = "erasure/".getBytes(StandardCharsets.US_ASCII);
     private static final int RUN_BYTES = 2 * Long.BYTES + 5 * Integer.BYTES;
     private static final int INLINE = -1;
 
@@ -51,15 +54,32 @@ final class LogRecords {
     }
 
     static byte[] markKey(long instance) {
-        return ByteBuffer.allocate(MARK.length + Long.BYTES).put(MARK).putLong(instance).array();
+        return key(MARK, instance);
     }
 
     /** Returns the instance in a mark's key; -1 if the key belongs to no mark. */
     static long markOf(byte[] key) {
+        return instanceOf(MARK, key);
+    }
+
+    static byte[] erasureKey(long instance) {
+        return key(ERASURE, instance);
+    }
+
+    /** Returns the instance in the key of an erasure's note; -1 if the key belongs to no such note. */
+    static long erasureOf(byte[] key) {
+        return instanceOf(ERASURE, key);
+    }
+
+    private static byte[] key(byte[] prefix, long instance) {
+        return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(instance).array();
+    }
+
+    private static long instanceOf(byte[] prefix, byte[] key) {
         ByteBuffer buffer = ByteBuffer.wrap(key);
-        return key.length == MARK.length + Long.BYTES && buffer.slice(0, MARK.length).equals(ByteBuffer.wrap(MARK))
-                ? buffer.getLong(MARK.length)
-                : -1;
+        boolean matches = key.length == prefix.length + Long.BYTES
+                && buffer.slice(0, prefix.length).equals(ByteBuffer.wrap(prefix));
+        return matches ? buffer.getLong(prefix.length) : -1;
     }
 
     static byte[] mark(Mark mark) {
@@ -96,6 +116,14 @@ final class LogRecords {
             }
         }
         return Bytes.wrap(out.array());
+    }
+
+    /** Returns the whole record of an instance. */
+    static byte[] record(Delivered delivered) {
+        ByteBuffer out = ByteBuffer.allocate(length(delivered));
+        head(delivered).writeTo(out);
+        delivered.batch().writeTo(out);
+        return out.array();
     }
 
     /**
@@ -146,6 +174,12 @@ final class LogRecords {
     static void write(LearnerSnapshot snapshot, ByteBuffer out) {
         out.putLong(snapshot.logId().value());
         snapshot.writeTo(out);
+    }
+
+    static byte[] record(LearnerSnapshot snapshot) {
+        ByteBuffer out = ByteBuffer.allocate(length(snapshot));
+        write(snapshot, out);
+        return out.array();
     }
 
     static LearnerSnapshot snapshot(long instance, byte[] record) {

@@ -1,5 +1,8 @@
 package io.synod.learner.storage;
 
+import io.synod.learner.Delivered;
+import io.synod.learner.LearnerSnapshot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
 import java.io.IOException;
@@ -9,6 +12,7 @@ import java.util.NavigableMap;
 
 /**
  * The engine operations that a learner's store needs. One thread makes one commit at a time, and any thread may read.
+ * One other thread may rewrite and purge meanwhile.
  */
 interface LogTable extends AutoCloseable {
 
@@ -21,6 +25,7 @@ interface LogTable extends AutoCloseable {
      * @param last the last instance that is kept; {@code first - 1} if there is none
      * @param marks the places where the log can be cut; the first mark is where the log is cut now
      * @param snapshots how many bytes each snapshot has, by instance
+     * @param erasures the batches of the erasures that are noted, by instance
      */
     record Loaded(
             long commit,
@@ -28,7 +33,8 @@ interface LogTable extends AutoCloseable {
             long first,
             long last,
             NavigableMap<Long, Mark> marks,
-            NavigableMap<Long, Integer> snapshots) {
+            NavigableMap<Long, Integer> snapshots,
+            NavigableMap<Long, Bytes> erasures) {
 
         /** Returns the inconsistency in these contents, in words; empty if there is none. */
         String fault() {
@@ -71,6 +77,22 @@ interface LogTable extends AutoCloseable {
 
     /** Frees the disk space of cut instances where that is cheap. */
     void reclaim(long first);
+
+    /** Durably replaces the records of committed instances, except those that are cut. */
+    void rewrite(List<Delivered> instances) throws IOException, InterruptedException;
+
+    /** Durably replaces the record of a committed snapshot, unless the snapshot is dropped. */
+    void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException;
+
+    /**
+     * Removes from the files each record that was rewritten, cut or dropped before the call.
+     *
+     * @return how many bytes of files were rewritten since the previous purge
+     */
+    long purge() throws IOException, InterruptedException;
+
+    /** Makes a running rewrite or purge, and each later one, fail soon. Any thread may call it. */
+    void stopErasing();
 
     /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     void settle();

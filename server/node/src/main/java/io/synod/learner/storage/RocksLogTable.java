@@ -1,10 +1,13 @@
 package io.synod.learner.storage;
 
+import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.logging.Logger;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
 import io.synod.runtime.Activities;
+import io.synod.storage.FilePurge;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
@@ -14,7 +17,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -54,6 +64,12 @@ final class RocksLogTable implements LogTable {
     private LogId logId = LogId.UNKNOWN;
     /** The first instance that went to the log of writes since the last sorted file was added; 0 if none did. */
     private long firstInMemtable;
+    /** A rewrite holds this lock while it adds a record, so that no commit drops the record just before. */
+    private final ReentrantLock commits = new ReentrantLock(true);
+    /** The instances of the committed snapshots. The lock guards them. */
+    private final NavigableSet<Long> keptSnapshots = new TreeSet<>();
+    /** The first instance that is kept, as far as that is durable. */
+    private volatile long firstKept = 1;
 
     private RocksLogTable(StoreIdentity identity, RocksEngine engine) {
         this.identity = identity;
@@ -107,6 +123,7 @@ final class RocksLogTable implements LogTable {
             long first = 1;
             long sorted = 0;
             NavigableMap<Long, Mark> marks = new TreeMap<>();
+            NavigableMap<Long, Bytes> erasures = new TreeMap<>();
             try (RocksIterator iterator = db.newIterator(state, once)) {
                 for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
                     byte[] name = iterator.key();
@@ -120,6 +137,8 @@ final class RocksLogTable implements LogTable {
                         logId = new LogId(LogRecords.number(iterator.value()));
                     } else if (LogRecords.markOf(name) >= 0) {
                         marks.put(LogRecords.markOf(name), LogRecords.mark(iterator.value()));
+                    } else if (LogRecords.erasureOf(name) >= 0) {
+                        erasures.put(LogRecords.erasureOf(name), Bytes.wrap(iterator.value()));
                     } else if (!Arrays.equals(name, RocksEngine.IDENTITY)) {
                         throw new IOException("it holds a record of unknown name '"
                                 + new String(name, StandardCharsets.UTF_8) + "', of a later version perhaps");
@@ -134,7 +153,10 @@ final class RocksLogTable implements LogTable {
             if (last < sorted) {
                 throw new IOException("its log ends with instance " + last + ", and was durable up to " + sorted);
             }
-            return new Loaded(commit, logId, first, last, marks, snapshotBytes());
+            NavigableMap<Long, Integer> snapshotBytes = snapshotBytes();
+            firstKept = first;
+            keptSnapshots.addAll(snapshotBytes.keySet());
+            return new Loaded(commit, logId, first, last, marks, snapshotBytes, erasures);
         } catch (RocksDBException e) {
             throw RocksEngine.failed("cannot be read", e);
         }
@@ -169,6 +191,7 @@ final class RocksLogTable implements LogTable {
 
     @Override
     public void commit(long commit, List<LogChange> changes) throws IOException {
+        commits.lock();
         try {
             long bytes = bytesForAFile(changes);
             boolean sorted = bytes >= SORTED_BYTES_MIN;
@@ -183,12 +206,22 @@ final class RocksLogTable implements LogTable {
                 }
             }
             engine.commit(batch);
+            for (LogChange change : changes) {
+                change.applyTo(keptSnapshots);
+                if (change instanceof LogChange.Cut(long cut)) {
+                    firstKept = cut + 1;
+                } else if (change instanceof LogChange.Replaced replaced) {
+                    firstKept = replaced.snapshot().instance() + 1;
+                }
+            }
         } catch (RocksDBException e) {
             throw RocksEngine.failed("cannot commit", e);
+        } finally {
+            commits.unlock();
         }
     }
 
-    /** Returns how many bytes the changes append; 0 unless all of those bytes continue the existing log. */
+    /** Returns how many bytes the changes append; 0 unless those bytes may be durable before the other changes. */
     private long bytesForAFile(List<LogChange> changes) {
         long bytes = 0;
         for (LogChange change : changes) {
@@ -205,6 +238,11 @@ final class RocksLogTable implements LogTable {
                 case LogChange.Truncated unused -> {
                     return 0;
                 }
+                case LogChange.ErasureBegun unused -> {
+                    return 0;
+                }
+                case LogChange.ErasuresDropped unused -> {}
+                case LogChange.Awaited unused -> {}
                 case LogChange.SnapshotTaken unused -> {}
                 case LogChange.SnapshotDropped unused -> {}
                 case LogChange.Cut unused -> {}
@@ -260,6 +298,11 @@ final class RocksLogTable implements LogTable {
                 batch.deleteRange(snapshots, LogRecords.number(last + 1), LogRecords.number(Long.MAX_VALUE));
                 batch.deleteRange(state, LogRecords.markKey(last + 1), LogRecords.markKey(Long.MAX_VALUE));
             }
+            case LogChange.ErasureBegun(long instance, Bytes erasures) ->
+                    batch.put(state, LogRecords.erasureKey(instance), erasures.toByteArray());
+            case LogChange.ErasuresDropped(long first, long end) ->
+                    batch.deleteRange(state, LogRecords.erasureKey(first), LogRecords.erasureKey(end));
+            case LogChange.Awaited unused -> {}
         }
     }
 
@@ -269,9 +312,7 @@ final class RocksLogTable implements LogTable {
             LogRecords.write(snapshot, snapshotRecord.clear().limit(length));
             batch.put(snapshots, keyOf(snapshot.instance()), snapshotRecord.flip());
         } else {
-            ByteBuffer record = ByteBuffer.allocate(length);
-            LogRecords.write(snapshot, record);
-            batch.put(snapshots, LogRecords.number(snapshot.instance()), record.array());
+            batch.put(snapshots, LogRecords.number(snapshot.instance()), LogRecords.record(snapshot));
         }
         batch.put(state, LogRecords.markKey(snapshot.instance()), LogRecords.mark(mark));
     }
@@ -357,6 +398,62 @@ final class RocksLogTable implements LogTable {
             logger.warn("The files of the log before instance {} could not be deleted: {}", first, e.toString());
         }
         Activities.record("retention", System.nanoTime() - begunNanos);
+    }
+
+    @Override
+    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
+        TreeMap<Long, Delivered> kept = new TreeMap<>();
+        instances.forEach(delivered -> kept.put(delivered.instance(), delivered));
+        kept.headMap(firstKept).clear();
+        if (!kept.isEmpty()) {
+            // A record that is cut from now on is never read again, and the next purge removes it.
+            replace(log, kept.navigableKeySet(), at -> LogRecords.record(Objects.requireNonNull(kept.get(at))),
+                    at -> at >= firstKept);
+        }
+    }
+
+    @Override
+    public void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
+        replace(snapshots, new TreeSet<>(List.of(snapshot.instance())), at -> LogRecords.record(snapshot),
+                keptSnapshots::contains);
+    }
+
+    private void replace(ColumnFamilyHandle family, NavigableSet<Long> instances, LongFunction<byte[]> record,
+            LongPredicate isKept) throws IOException, InterruptedException {
+        try {
+            engine.purge().replace(family, instances, record, commits, isKept);
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot rewrite a record", e);
+        }
+    }
+
+    @Override
+    public long purge() throws IOException, InterruptedException {
+        FilePurge purge = engine.purge();
+        try {
+            // Whole files go first, so that no merge reads them.
+            reclaim(firstKept);
+            purge.retireLogs();
+            purge.merge(snapshots);
+            purge.merge(log);
+            // This comes last, since a cut during the merge may have deleted a new record and left the old one.
+            long first = firstKept;
+            reclaim(first);
+            purge.deleteBelow(log, first);
+            return purge.finish();
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot purge its files", e);
+        }
+    }
+
+    @Override
+    public void stopErasing() {
+        engine.purge().stop();
+    }
+
+    /** Replaces the source from which a purge learns the disk's free bytes. Tests substitute a full disk. */
+    void measureRoomBy(LongSupplier freeBytes) {
+        engine.measureRoomBy(freeBytes);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.synod.learner.storage;
 import io.synod.learner.LearnerStopped;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.SuspectLog;
+import io.synod.logging.Logger;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
@@ -18,47 +19,62 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoreNotes {
 
+    private static final Logger log = Logger.of(DurableLearnerStore.class);
+
+    private final Path path;
     private final Path unreadable;
     private final Path suspect;
+    private @Nullable StoreDamage damageNoted;
+    private @Nullable SuspectLog suspectNoted;
+    private boolean failureTold;
 
-    StoreNotes(StoreDirectory directory) {
+    /**
+     * Reads the notes.
+     *
+     * @param path the learner's data directory
+     * @throws IOException if a note cannot be read or understood
+     */
+    StoreNotes(Path path, StoreDirectory directory) throws IOException {
+        this.path = path;
         unreadable = directory.file("unreadable");
         suspect = directory.file("doubted");
+        damageNoted = readDamage(unreadable);
+        suspectNoted = readSuspectLog(suspect);
     }
 
-    /**
-     * Returns the noted damage; null if none was noted.
-     *
-     * @throws IOException if the note cannot be read or understood
-     */
+    /** Returns the noted damage; null if none was noted. */
     @Nullable
-    StoreDamage damage() throws IOException {
-        if (!Files.exists(unreadable)) {
+    StoreDamage damage() {
+        return damageNoted;
+    }
+
+    /** Returns why the stored log may be wrong; null if no doubt was noted. */
+    @Nullable
+    SuspectLog suspectLog() {
+        return suspectNoted;
+    }
+
+    private static @Nullable StoreDamage readDamage(Path file) throws IOException {
+        if (!Files.exists(file)) {
             return null;
         }
         try {
-            List<String> lines = lines(unreadable, 3);
+            List<String> lines = lines(file, 3);
             return new StoreDamage(Long.parseLong(lines.get(0)), Long.parseLong(lines.get(1)), lines.get(2));
         } catch (IllegalArgumentException e) {
-            throw new IOException(unreadable + " cannot be understood: " + e.getMessage(), e);
+            throw new IOException(file + " cannot be understood: " + e.getMessage(), e);
         }
     }
 
-    /**
-     * Returns why the stored log may be wrong; null if no doubt was noted.
-     *
-     * @throws IOException if the note cannot be read or understood
-     */
-    @Nullable
-    SuspectLog suspectLog() throws IOException {
-        if (!Files.exists(suspect)) {
+    private static @Nullable SuspectLog readSuspectLog(Path file) throws IOException {
+        if (!Files.exists(file)) {
             return null;
         }
         try {
-            List<String> lines = lines(suspect, 2);
+            List<String> lines = lines(file, 2);
             return new SuspectLog(LearnerStopped.Reason.valueOf(lines.get(0)), lines.get(1));
         } catch (IllegalArgumentException e) {
-            throw new IOException(suspect + " cannot be understood: " + e.getMessage(), e);
+            throw new IOException(file + " cannot be understood: " + e.getMessage(), e);
         }
     }
 
@@ -70,13 +86,30 @@ final class StoreNotes {
         return lines;
     }
 
-    void note(StoreDamage damage) throws IOException {
-        StoreFiles.write(unreadable,
-                List.of(Long.toString(damage.first()), Long.toString(damage.last()), oneLine(damage.what())));
+    /** Returns whether damage or a doubt is not noted yet. */
+    boolean lack(@Nullable StoreDamage damage, @Nullable SuspectLog why) {
+        return damage != null && !damage.equals(damageNoted) || why != null && !why.equals(suspectNoted);
     }
 
-    void note(SuspectLog why) throws IOException {
-        StoreFiles.write(suspect, List.of(why.reason().name(), oneLine(why.detail())));
+    /** Notes damage and doubts for the next start. The next call repeats a failed note, which is logged once. */
+    void update(@Nullable StoreDamage damage, @Nullable SuspectLog why) {
+        try {
+            if (damage != null && !damage.equals(damageNoted)) {
+                StoreFiles.write(unreadable,
+                        List.of(Long.toString(damage.first()), Long.toString(damage.last()), oneLine(damage.what())));
+                damageNoted = damage;
+            }
+            if (why != null && !why.equals(suspectNoted)) {
+                StoreFiles.write(suspect, List.of(why.reason().name(), oneLine(why.detail())));
+                suspectNoted = why;
+            }
+        } catch (IOException e) {
+            if (!failureTold) {
+                failureTold = true;
+                log.error("The fault of the store in {} could not be recorded there ({}), and the learner tries again:"
+                        + " make sure that this learner is not started on that store meanwhile", path, e.toString());
+            }
+        }
     }
 
     private static String oneLine(String text) {

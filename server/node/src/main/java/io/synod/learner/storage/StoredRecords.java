@@ -25,6 +25,12 @@ final class StoredRecords {
         byte[] read(LogTable engine) throws IOException;
     }
 
+    /** Works on the engine, which stays open meanwhile. */
+    @FunctionalInterface
+    interface EngineUser {
+        void use(LogTable engine) throws IOException, InterruptedException;
+    }
+
     private static final byte[] NOTHING = {};
 
     /** Readers hold the read lock while they use the engine, and the engine is closed under the write lock. */
@@ -32,7 +38,7 @@ final class StoredRecords {
     private final AtomicReference<@Nullable StoreDamage> damage = new AtomicReference<>();
     private final Consumer<StoreDamage> onDamage;
 
-    private @Nullable LogTable table;
+    private volatile @Nullable LogTable table;
     /** Has the instances that were handed over and are not durable yet; null until the first one is handed over. */
     private volatile @Nullable RecordWindow pending;
     private volatile boolean closed;
@@ -90,20 +96,15 @@ final class StoredRecords {
     void committed(List<LogChange> changes, long through) {
         NavigableSet<Long> kept = new TreeSet<>(snapshots);
         for (LogChange change : changes) {
-            switch (change) {
-                case LogChange.SnapshotTaken(LearnerSnapshot snapshot, var unused) -> kept.add(snapshot.instance());
-                case LogChange.SnapshotDropped(long instance) -> kept.remove(instance);
-                case LogChange.Replaced(LearnerSnapshot snapshot, var unused) -> {
-                    kept.clear();
-                    kept.add(snapshot.instance());
-                }
-                case LogChange.Appended unused -> {}
-                case LogChange.Cut unused -> {}
-                case LogChange.Truncated unused -> {}
-            }
+            change.applyTo(kept);
         }
         snapshots = kept;
         stored = through;
+        for (LogChange change : changes) {
+            if (change instanceof LogChange.Awaited awaited) {
+                awaited.durable().countDown();
+            }
+        }
     }
 
     /**
@@ -221,14 +222,28 @@ final class StoredRecords {
     void copyTo(Path directory) throws IOException {
         engineUse.readLock().lock();
         try {
-            LogTable engine = table;
-            if (engine == null || closed) {
-                throw new IOException("the store is closed");
-            }
-            engine.copyTo(directory);
+            openEngine().copyTo(directory);
         } finally {
             engineUse.readLock().unlock();
         }
+    }
+
+    /** Runs a rewrite or a purge, which {@link #close} ends. */
+    void use(EngineUser user) throws IOException, InterruptedException {
+        engineUse.readLock().lock();
+        try {
+            user.use(openEngine());
+        } finally {
+            engineUse.readLock().unlock();
+        }
+    }
+
+    private LogTable openEngine() throws IOException {
+        LogTable engine = table;
+        if (engine == null || closed) {
+            throw new IOException("the store is closed");
+        }
+        return engine;
     }
 
     /**
@@ -241,6 +256,10 @@ final class StoredRecords {
         if (window != null) {
             // No commit follows, so the store needs no record any more.
             window.release(window.last());
+        }
+        LogTable erasing = table;
+        if (erasing != null) {
+            erasing.stopErasing();
         }
         engineUse.writeLock().lock();
         try {

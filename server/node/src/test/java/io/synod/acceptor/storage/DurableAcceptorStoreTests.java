@@ -87,41 +87,15 @@ class DurableAcceptorStoreTests {
     }
 
     /** Cannot be read, and so can only be closed. */
-    private record UnreadableTable(AcceptorTable table) implements AcceptorTable {
+    private static final class UnreadableTable extends FailingTable {
+
+        UnreadableTable(AcceptorTable table) {
+            super(table, 1, new IOException("EIO"));
+        }
 
         @Override
         public Loaded load() throws IOException {
             throw new IOException("EIO");
-        }
-
-        @Override
-        public List<AcceptedEntry> read(long first, int bytesMax) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void commit(long commit, List<AcceptorWrite> writes) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void rejoinAnew(long commit, StorageId storageId) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void reclaim(long trimPoint) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void settle() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void close() {
-            table.close();
         }
     }
 

@@ -51,6 +51,16 @@ class FailingTable implements AcceptorTable {
     }
 
     @Override
+    public void purge(long trimPoint) throws IOException, InterruptedException {
+        table.purge(trimPoint);
+    }
+
+    @Override
+    public void stopPurging() {
+        table.stopPurging();
+    }
+
+    @Override
     public void settle() {
         table.settle();
     }

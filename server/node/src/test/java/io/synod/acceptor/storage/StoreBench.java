@@ -122,6 +122,10 @@ final class StoreBench implements CommitReports, AutoCloseable {
         reported.add("failed " + number + ": " + cause.getMessage());
     }
 
+    void purge(long trimPoint) throws IOException, InterruptedException {
+        store.purge(trimPoint);
+    }
+
     long usedBytes() {
         return store.state().usedBytes();
     }

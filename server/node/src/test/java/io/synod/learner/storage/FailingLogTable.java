@@ -1,5 +1,7 @@
 package io.synod.learner.storage;
 
+import io.synod.learner.Delivered;
+import io.synod.learner.LearnerSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +52,26 @@ final class FailingLogTable implements LogTable {
     @Override
     public void reclaim(long first) {
         table.reclaim(first);
+    }
+
+    @Override
+    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
+        table.rewrite(instances);
+    }
+
+    @Override
+    public void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
+        table.rewrite(snapshot);
+    }
+
+    @Override
+    public long purge() throws IOException, InterruptedException {
+        return table.purge();
+    }
+
+    @Override
+    public void stopErasing() {
+        table.stopErasing();
     }
 
     @Override

@@ -140,9 +140,8 @@ class LearnerFlipsTests {
     @Test
     void aFlipInANoteOfDamageNeverMakesTheStoreSound() throws IOException {
         try (StoreDirectory store = StoreDirectory.open(killed, StoreRig.identity("test", 0), RocksLogTable::make)) {
-            StoreNotes notes = new StoreNotes(store);
-            notes.note(new StoreDamage(3, 5, "a checksum differs"));
-            notes.note(new SuspectLog(LearnerStopped.Reason.HASH_DIFFERS, "instance 7 differs"));
+            new StoreNotes(killed, store).update(new StoreDamage(3, 5, "a checksum differs"),
+                    new SuspectLog(LearnerStopped.Reason.HASH_DIFFERS, "instance 7 differs"));
         }
         BitFlips doubts = new BitFlips(killed, flip -> {
             try (StoreRig rig = StoreRig.open(flip.directory())) {
