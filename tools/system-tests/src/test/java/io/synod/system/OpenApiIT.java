@@ -268,10 +268,18 @@ class OpenApiIT {
         assertThat(call(200, "GET /api/erasures/latest", "").path("complete").asBoolean()).isTrue();
         raiseLevel(4);
 
+        // If any of these bounds were ignored, the whole stream would be erased.
+        for (String bound : List.of("\"before\":\"2:0\"", "\"upTo\":\"\"", "\"upTo\":\"999999:0\"")) {
+            call(400, "POST /api/erasures", "{\"stream\":\"seat-7\"," + bound + "}");
+        }
+        call(400, "POST /api/erasures?through=2:0", all);
+        call(409, "POST /api/erasures", all, "Synod-Log", "00000000000000ff");
         JsonNode made = call(200, "POST /api/erasures", all);
         assertThat(made.path("found").asBoolean()).isTrue();
         long instance = made.path("instance").asLong();
         assertThat(call(200, "GET /api/erasures/latest", "").path("instance").asLong()).isEqualTo(instance);
+        Await.until("the report has the erasure", SOON,
+                () -> call(200, "GET /actuator/paxos", "").at("/roles/learner/erasure/instance").asLong() == instance);
         assertThat(call(200, "GET /api/erasures/{instance=" + (instance + 9) + "}", "").path("missing").toString())
                 .contains("learner 0");
         assertThat(call(200, "POST /api/erasures", "{\"stream\":\"seat\",\"upTo\":\"2:0\"}", "Synod-Log",

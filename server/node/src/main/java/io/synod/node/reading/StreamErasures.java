@@ -34,7 +34,7 @@ public final class StreamErasures {
     private static final Duration INDEX_WAIT = Duration.ofSeconds(2);
 
     private static final String COMPLETE = "Whether every acceptor and learner has removed the values from its files";
-    private static final String MISSING = "The members that have not confirmed that to this learner, such as acceptor 2";
+    private static final String MISSING = "The members that have not confirmed that here, such as acceptor 2";
 
     /** How far all erasures up to an instance have come. */
     @JsonDoc(name = "Erasure")
