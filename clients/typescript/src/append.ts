@@ -133,7 +133,10 @@ function encodeConditions({ ifUnchanged }: Conditions, move: Move | undefined): 
 }
 
 /** Refuses members of other names, because a misspelled condition or stream would be left out silently. */
-export function requireKnown(members: object, names: readonly string[]): void {
+export function requireKnown(members: unknown, names: readonly string[]): void {
+  if (typeof members !== 'object' || members instanceof Date) {
+    throw new InvalidRequestError(`expected an object with any of ${names.join(', ')}`);
+  }
   for (const name in members) {
     if (!names.includes(name)) throw new InvalidRequestError(`'${name}' is not one of ${names.join(', ')}`);
   }

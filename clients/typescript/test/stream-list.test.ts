@@ -18,6 +18,12 @@ test('a list comes in pages, with the position and the time of each last value',
   await assert.rejects(log.listStreams({ prefix: '\ud800' }), InvalidRequestError);
 });
 
+test('a prefix or a time in the place of the options is refused with the names of the options', async (t) => {
+  const log = await (await mockCluster(t)).open();
+  await assert.rejects(log.listStreams('a' as never), /expected an object with any of prefix, after/);
+  await assert.rejects(log.stream('a').read(new Date() as never), /expected an object with any of from/);
+});
+
 for (const fault of [{ hangs: true }, { cutOffAt: 1 }, { indexedUpTo: 1 }]) {
   test(`a list comes from another host if the first has ${JSON.stringify(fault)}`, async (t) => {
     const { mock, a, open } = await mockCluster(t);
