@@ -152,13 +152,17 @@ public final class PeerServer {
     /** Lists the instances of the {@linkplain PeerOffers#snapshots snapshots} at which another learner may begin. */
     public void snapshots(PeerExchange exchange) throws IOException {
         List<Long> stored = store.snapshots();
-        List<String> offered = new ArrayList<>();
+        List<Long> offered = new ArrayList<>();
         for (long instance : offers().snapshots(stored)) {
             if (stored.contains(instance) || isWhole(find(instance))) {
-                offered.add(Long.toString(instance));
+                offered.add(instance);
             }
         }
-        list(offered.stream(), exchange);
+        if (offered.isEmpty()) {
+            // Without a later snapshot, a learner that is behind the retained log could not catch up at all.
+            offered.addAll(new PeerOffers(log.first(), store.damage(), List.of()).snapshots(stored));
+        }
+        list(offered.stream().map(String::valueOf), exchange);
     }
 
     /** The state of a checkpoint may lack the bytes of values that are delivered later (rule E3). */

@@ -12,6 +12,7 @@ import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerRecovery;
 import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.LogState;
 import io.synod.learner.StoreDamage;
 import io.synod.learner.SuspectLog;
 import io.synod.learner.log.DeliveredLog;
@@ -27,11 +28,16 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
+import io.synod.protocol.stream.Labels;
 import io.synod.runtime.StorageState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -48,6 +54,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
@@ -259,6 +266,23 @@ class PeerTransferTests {
                 .hasMessageContaining("410");
     }
 
+    /** Retention may cut the log where it keeps no snapshot, so that a checkpoint is the earliest state. */
+    @Test
+    void e3ALaterSnapshotIsOfferedInPlaceOfACheckpointThatLacksAHeldValue(@TempDir Path directory) throws Exception {
+        CheckpointStore kept =
+                new CheckpointStore(directory, 2, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> 1_000, null);
+        kept.followLevel(() -> true);
+        peerServer = peerServer(new Checkpoints(kept));
+        LogState state = stateAt(FIRST);
+        kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());
+        assertThat(source.snapshots()).containsExactly(FIRST);
+
+        var _ = state.apply(FIRST + 1, new EntryWriter(0).keyedValue(new SessionId(1, 3), 2, Bytes.ofUtf8("key"),
+                new Labels(List.of("ann"), Map.of()).attachTo(Bytes.ofUtf8("held"))).take());
+        kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());
+        assertThat(source.snapshots()).containsExactly(store.snapshot.instance());
+    }
+
     /** What cannot be read is taken from somebody else, and so is a snapshot after which it would be missing. */
     @Test
     void whatIsDamagedIsNotGivenAndWhatStandsBeforeAndAfterItIs() throws Exception {
@@ -339,8 +363,19 @@ class PeerTransferTests {
         assertThatThrownBy(() -> source.snapshot(0)).isInstanceOf(IOException.class).hasMessageContaining("checksum");
     }
 
+    /** Returns the state of a log in which only one session was opened. */
+    private static LogState stateAt(long instance) {
+        LogState state = LogState.empty();
+        var _ = state.apply(1, new EntryWriter(0).genesis(new LogEntry.Genesis(SessionLimits.DEFAULT)).levelMark()
+                .levelMark().open(new LogEntry.OpenSession(1, 2, 100)).take());
+        while (state.position() < instance) {
+            var _ = state.apply(state.position() + 1, Bytes.EMPTY);
+        }
+        return state;
+    }
+
     private LearnerSnapshot store(CheckpointStore target, String name, long instance) throws IOException {
-        LearnerSnapshot state = new LearnerSnapshot(instance, LogId.UNKNOWN, batch(instance, 1_000));
+        LearnerSnapshot state = stateAt(instance).snapshot(LogId.UNKNOWN);
         var _ = target.put(name, state, new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8)));
         return state;
     }
