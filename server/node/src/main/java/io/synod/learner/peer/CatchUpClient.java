@@ -197,7 +197,7 @@ public final class CatchUpClient {
 
     private void takeSnapshot(String peer, long instance) throws InterruptedException {
         try {
-            LearnerSnapshot snapshot = sourceAt.apply(peer).snapshot(instance);
+            LearnerSnapshot snapshot = sourceAt.apply(peer).beginning(instance);
             LogState state = learner.read(snapshot);
             if (loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted()) {
                 catchUp.onRestored();

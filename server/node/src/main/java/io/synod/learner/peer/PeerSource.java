@@ -2,6 +2,7 @@ package io.synod.learner.peer;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.ServiceCalls;
+import io.synod.learner.BufferedValues;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.storage.Checkpoint;
@@ -204,6 +205,21 @@ final class PeerSource {
             }
         }
         throw last;
+    }
+
+    /**
+     * Takes a listed snapshot for this learner to begin at. If the peer has dropped that snapshot meanwhile, it may
+     * answer with the state of a checkpoint, which lacks held values that are not erased (rule E3). The peer never
+     * lists such a state.
+     *
+     * @throws GoneException if the peer has no such snapshot
+     */
+    LearnerSnapshot beginning(long listed) throws IOException, InterruptedException {
+        LearnerSnapshot snapshot = snapshot(listed);
+        if (BufferedValues.areErasedIn(snapshot) && !snapshots().contains(snapshot.instance())) {
+            throw new GoneException(peer + " has dropped its snapshot at instance " + snapshot.instance());
+        }
+        return snapshot;
     }
 
     /**

@@ -139,7 +139,7 @@ final class Eraser implements AutoCloseable {
             onLoop(() -> learner.erased(through));
             isFailureTold = false;
             return through >= lastErased;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             if (!isFailureTold && isRunning()) {
                 logger.error("An erasure is not finished here. No reader gets its values, and the learner tries"
                         + " again: {}", e.toString());

@@ -281,6 +281,8 @@ class PeerTransferTests {
                 new Labels(List.of("ann"), Map.of()).attachTo(Bytes.ofUtf8("held"))).take());
         kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());
         assertThat(source.snapshots()).containsExactly(store.snapshot.instance());
+        assertThat(source.beginning(FIRST).instance()).isEqualTo(FIRST);
+        assertThatThrownBy(() -> source.beginning(FIRST + 1)).hasMessageContaining("has dropped its snapshot");
     }
 
     /** What cannot be read is taken from somebody else, and so is a snapshot after which it would be missing. */
