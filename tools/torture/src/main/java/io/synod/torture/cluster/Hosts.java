@@ -216,8 +216,9 @@ public final class Hosts implements Entrances {
                 hosting(RoleType.LEARNER).map(cluster::learnerStore)).toList();
     }
 
+    /** The learner of a client-service stores nothing. */
     private Stream<ServiceName> hosting(RoleType role) {
-        return present().stream().filter(service -> service.type().hosts(role));
+        return present().stream().filter(service -> service.type() != NodeType.CLIENT && service.type().hosts(role));
     }
 
     @Override
