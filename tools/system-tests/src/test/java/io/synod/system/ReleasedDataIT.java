@@ -8,12 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
 
 /** The data of released versions opens whole. {@code docs/upgrading.md} lists the formats, and each has a fixture. */
 @Tag(Tags.STORAGE)
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ReleasedDataIT {
 
     private static final int FIXTURE_PORT_OFFSET = 5_300;
+    private static final int PORT_OFFSET_OF_030 = 6_000;
 
     @TempDir
     private Path directory;
@@ -58,6 +61,31 @@ class ReleasedDataIT {
             for (String store : new String[] {"acceptor-0", "learner-1"}) {
                 assertThat(Files.readString(synod.data().resolve("store/" + store + "/store/identity.properties")))
                         .as("an earlier version refuses it by this").contains("format=2\n");
+            }
+            assertThat(cluster.exceptionsLogged()).isEmpty();
+        }
+    }
+
+    @Test
+    void valuesOfVersion030AreErasedAfterTheUpgradeAndNotBefore() throws IOException, InterruptedException {
+        unpack("released-c1daebd1.tar.xz");
+        Synod synod = new Synod(directory);
+        List<String> ofStream = List.of("cargo 16", "crate 16");
+        try (ProcessCluster cluster = ProcessCluster.resume(synod, PORT_OFFSET_OF_030)) {
+            List<JsonNode> stored = ErasedLogs.read(cluster, "learner-0");
+            assertThat(stored).hasSize(3_225);
+            Synod.Result early = synod.run("erase", "ship-1", "--yes");
+            assertThat(early.exit()).as(early.err()).isEqualTo(3);
+            assertThat(early.err()).contains("level 4", "upgrade");
+            synod.run("upgrade").requireOk();
+            ErasedLogs.requireBeginning(cluster, "learner-1", stored);
+            ofStream.forEach(text -> assertThat(Traces.of(text, synod.data())).isNotEmpty());
+
+            synod.run("erase", "ship-1", "--yes", "--wait").requireOk();
+
+            ofStream.forEach(text -> assertThat(Traces.of(text, synod.data())).isEmpty());
+            for (String learner : List.of("learner-0", "learner-1")) {
+                ErasedLogs.requireBeginning(cluster, learner, ErasedLogs.without("ship-1", stored));
             }
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
