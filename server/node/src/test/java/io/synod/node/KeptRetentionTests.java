@@ -150,7 +150,7 @@ class KeptRetentionTests {
     }
 
     @Test
-    void aRestoreKeepsWhatTheBackupAndTheLearnerWereTold() throws Exception {
+    void aRestoreRaisesALimitToTheBackupsAndLowersNone() throws Exception {
         try (InProcessCluster cluster = cluster()) {
             restart(cluster, FIRST, "learner.retention.age=unlimited", "learner.retention.bytes=20MB");
             restart(cluster, SECOND, "learner.retention.age=30d", "learner.retention.instances=5000");
@@ -169,7 +169,7 @@ class KeptRetentionTests {
                     "acceptor-0=127.0.0.1:1,proposer-0=127.0.0.1:2,learner-1=127.0.0.1:3", 1, 1, null));
 
             assertThat(directory.resolve(SECOND).resolve("learner/restoring").resolve(RetentionLimits.NOTE)).content()
-                    .startsWith("age=unlimited,bytes=20MB,instances=5000\n");
+                    .startsWith("age=unlimited,bytes=2GB,instances=5000\n");
         }
     }
 }

@@ -115,16 +115,15 @@ public final class KeptRetention {
     }
 
     /**
-     * Carries a learner's retention over into the backup that is about to replace its store. Where either has the
-     * default, the other's limit applies, and otherwise the higher one.
+     * Carries a learner's retention over into the backup that is about to replace its store. A limit that was
+     * chosen for the backup's learner applies only if it is higher, so a restore never lowers a limit.
      *
      * @param directory the learner's data directory
      * @param backup the directory that holds the backup's store
      */
     public static void carryOver(Path directory, Path backup) throws IOException {
-        RetentionLimits own = chosen(directory);
-        RetentionLimits backedUp = chosen(backup);
-        var unused = write(backup, own.above(backedUp).or(backedUp).or(RetentionLimits.DEFAULTS));
+        RetentionLimits own = chosen(directory).or(RetentionLimits.DEFAULTS);
+        var unused = write(backup, chosen(backup).above(own).or(own));
     }
 
     /** Returns the limits in the note of a data directory that are not the defaults. */
