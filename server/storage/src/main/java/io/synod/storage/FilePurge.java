@@ -33,8 +33,8 @@ import org.rocksdb.WriteOptions;
  * file deletes. A dead record can therefore lie only in a log of writes, in a sorted file that overlaps another, or in
  * a file that RocksDB has not deleted yet. The files themselves thus say what is left to do, also after a crash.
  *
- * <p>A flush or a compaction that fails stops the engine. So each step first makes sure that it has room, can open
- * files and can read its input, and otherwise throws an {@link IOException} that leaves the engine as it was.
+ * <p>A flush or a compaction that fails can stop the engine. So each step first makes sure that it has room, can
+ * open files and can read its input, and otherwise throws an {@link IOException} that leaves the engine as it was.
  *
  * <p>One thread purges, while another commits. Any thread may call {@link #stop}.
  */
@@ -213,7 +213,7 @@ public final class FilePurge {
 
     /** Moves all records to sorted files, and returns when no log of writes has a byte of an earlier commit. */
     public void retireLogs() throws RocksDBException, IOException, InterruptedException {
-        List<Path> logs = EngineFiles.files(directory, ".log");
+        List<Path> logs = ownFiles(".log");
         beginNextLog();
         while (logs.stream().anyMatch(Files::exists)) {
             if (reusesLogs) {
@@ -250,7 +250,7 @@ public final class FilePurge {
      * @return how many bytes of sorted files were rewritten since the end of the previous purge
      */
     public long finish() throws RocksDBException, IOException, InterruptedException {
-        List<Path> strays = new ArrayList<>(EngineFiles.files(directory, ".sst"));
+        List<Path> strays = new ArrayList<>(ownFiles(".sst"));
         while (true) {
             Set<Path> live = db.getLiveFilesMetaData().stream()
                     .map(file -> directory.resolve(file.fileName().replace("/", ""))).collect(Collectors.toSet());
@@ -265,6 +265,12 @@ public final class FilePurge {
         long bytes = rewrittenBytes;
         rewrittenBytes = 0;
         return bytes;
+    }
+
+    /** RocksDB numbers its files, and never deletes a file that someone else has put beside them. */
+    private List<Path> ownFiles(String suffix) throws IOException {
+        return EngineFiles.files(directory, suffix).stream()
+                .filter(file -> file.getFileName().toString().matches("\\d+\\.\\w+")).toList();
     }
 
     /** RocksDB looks for obsolete files only after other work, or when their deletion is allowed again. */

@@ -461,6 +461,8 @@ public final class DurableLearnerStore implements LearnerStore {
     @Override
     public void close() {
         ending = true;
+        // The last commit may have to wait for a merge of the purge.
+        records.stopErasing();
         LockSupport.unpark(thread);
         if (thread.isAlive() && !awaitEnd()) {
             // The disk does not answer, so the process ends without closing the engine.

@@ -228,13 +228,21 @@ final class StoredRecords {
         }
     }
 
-    /** Runs a rewrite or a purge, which {@link #close} ends. */
+    /** Runs a rewrite or a purge, which {@link #stopErasing} ends. */
     void use(EngineUser user) throws IOException, InterruptedException {
         engineUse.readLock().lock();
         try {
             user.use(openEngine());
         } finally {
             engineUse.readLock().unlock();
+        }
+    }
+
+    /** Makes a running rewrite or purge fail soon. {@link #close} would otherwise wait for its end. */
+    void stopErasing() {
+        LogTable engine = table;
+        if (engine != null) {
+            engine.stopErasing();
         }
     }
 
@@ -256,10 +264,6 @@ final class StoredRecords {
         if (window != null) {
             // No commit follows, so the store needs no record any more.
             window.release(window.last());
-        }
-        LogTable erasing = table;
-        if (erasing != null) {
-            erasing.stopErasing();
         }
         engineUse.writeLock().lock();
         try {

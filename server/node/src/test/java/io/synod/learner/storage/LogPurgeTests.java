@@ -4,6 +4,7 @@ import static io.synod.learner.storage.FileSearch.filled;
 import static io.synod.learner.storage.FileSearch.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongPredicate;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a learner's engine leaves in its files after a rewrite and a purge. */
@@ -65,6 +68,11 @@ class LogPurgeTests {
         RocksLogTable opened = RocksLogTable.open(directory.resolve("engine"), IDENTITY);
         var unused = opened.load();
         return opened;
+    }
+
+    private RocksEngine openEngine() throws IOException {
+        return RocksEngine.open(store.resolve("engine"), IDENTITY, RocksEngine.Sizes.USUAL,
+                "log".getBytes(StandardCharsets.US_ASCII), "snapshots".getBytes(StandardCharsets.US_ASCII));
     }
 
     private static Delivered instance(long instance, String marker, int bytes) {
@@ -143,6 +151,37 @@ class LogPurgeTests {
         requireThatAPurgeRemovesTheSecret();
         assertThat(table.read(9)).isEmpty();
         assertThat(table.purge()).as("the next purge has nothing to rewrite").isZero();
+    }
+
+    @Test
+    @Timeout(60)
+    void aPurgeDoesNotWaitForFilesThatAreNotTheEngines() throws Exception {
+        appendFour(LITTLE, at -> at == 1);
+        commit(new LogChange.Cut(1));
+        Files.createFile(store.resolve("engine").resolve("copy.sst"));
+        Files.createFile(store.resolve("engine").resolve("notes.log"));
+
+        requireThatAPurgeRemovesTheSecret();
+    }
+
+    @Test
+    void aPurgeWaitsUntilABackupLetsTheEngineDeleteItsFiles() throws Exception {
+        appendFour(LITTLE, at -> at == 1);
+        commit(new LogChange.Cut(1));
+        table.close();
+        try (RocksEngine engine = openEngine()) {
+            engine.db().disableFileDeletions();
+            engine.purge().deleteBelow(engine.family(1), 2);
+            FutureTask<Long> finished = new FutureTask<>(engine.purge()::finish);
+            Thread purging = new Thread(finished);
+            purging.start();
+            await().until(() -> purging.getState() == Thread.State.TIMED_WAITING || finished.isDone());
+            assertThat(finished.isDone()).isFalse();
+            engine.db().enableFileDeletions();
+            assertThat(finished.get()).isPositive();
+            assertThat(holding(store, SECRET)).isEmpty();
+        }
+        table = open(store);
     }
 
     @Test
@@ -270,8 +309,7 @@ class LogPurgeTests {
         appendFour(MUCH, at -> at == 6);
         Delivered erased = erased(6).getFirst();
         table.close();
-        try (RocksEngine engine = RocksEngine.open(store.resolve("engine"), IDENTITY, RocksEngine.Sizes.USUAL,
-                "log".getBytes(StandardCharsets.US_ASCII), "snapshots".getBytes(StandardCharsets.US_ASCII))) {
+        try (RocksEngine engine = openEngine()) {
             assertThatThrownBy(() -> engine.purge().replace(engine.family(1), new TreeSet<>(List.of(6L)), _ -> {
                 engine.purge().stop();
                 return LogRecords.record(erased);
