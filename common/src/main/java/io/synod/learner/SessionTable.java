@@ -209,7 +209,8 @@ final class SessionTable implements OpenSessions.Turns {
         AtomicAppend append = appendIn(values, key);
         if (append != null && key != null) {
             judge(append, values, key);
-        } else if (key == null || isFirst(key.digest(), key.original() != null ? key.original() : ValueDigests.of(onlyValueOf(values)))) {
+        } else if (key == null || isFirst(key.digest(),
+                key.original() != null ? key.original() : ValueDigests.of(onlyValueOf(values)))) {
             add(values);
         }
     }
@@ -249,7 +250,8 @@ final class SessionTable implements OpenSessions.Turns {
         StreamTable table = streams;
         boolean holds = table.holds(append);
         boolean isRepeat = append.hasKey() && keys.find(key.digest()) != null && rules.looksAtKeyFirst();
-        if (append.hasKey() && (holds || isRepeat) && !isFirst(key.digest(), key.original() != null ? key.original() : ValueDigests.of(append))) {
+        if (append.hasKey() && (holds || isRepeat)
+                && !isFirst(key.digest(), key.original() != null ? key.original() : ValueDigests.of(append))) {
             return;
         }
         if (!holds || !append.hasKey()) {

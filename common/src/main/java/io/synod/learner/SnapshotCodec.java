@@ -113,7 +113,8 @@ final class SnapshotCodec {
     }
 
     static int headLength(@Nullable ObjectTable objects, RollingHash hash) {
-        return HEADER_BYTES_MAX + (objects == null ? 0 : Long.BYTES + 1 + objects.length()) + HASH_BYTES * hash.kept().size()
+        return HEADER_BYTES_MAX + (objects == null ? 0 : Long.BYTES + 1 + objects.length())
+                + HASH_BYTES * hash.kept().size()
                 + LIMITS_BYTES;
     }
 
@@ -124,7 +125,8 @@ final class SnapshotCodec {
     }
 
     /** Writes everything that precedes the sessions, and the number of sessions. */
-    static void writeHead(LogLevel level, @Nullable ObjectTable objects, long lastErasure, long values, RollingHash hash,
+    static void writeHead(LogLevel level, @Nullable ObjectTable objects, long lastErasure, long values,
+            RollingHash hash,
             SessionTable table, ByteBuffer out) {
         if (level.equals(LogLevel.FIRST)) {
             out.putInt(FORMAT);
@@ -232,7 +234,8 @@ final class SnapshotCodec {
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }
-            return new Content(head.level(), head.objects(), head.lastErasure(), head.values(), head.hash(), head.kept(), limits, sessions, keys, streams);
+            return new Content(head.level(), head.objects(), head.lastErasure(), head.values(), head.hash(),
+                    head.kept(), limits, sessions, keys, streams);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a snapshot that is too short", e);
         }

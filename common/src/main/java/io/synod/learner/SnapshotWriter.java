@@ -40,7 +40,8 @@ final class SnapshotWriter {
 
     private Iterator<Map.Entry<Long, Place>> ends = Collections.emptyIterator();
 
-    SnapshotWriter(LogLevel level, @Nullable ObjectTable objects, long lastErasure, long values, RollingHash hash, SessionTable table) {
+    SnapshotWriter(LogLevel level, @Nullable ObjectTable objects, long lastErasure, long values, RollingHash hash,
+            SessionTable table) {
         sessions = table.open().iterator();
         keys = table.keys().all().iterator();
         keyCount = table.keys().size();
