@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is durable at each acceptor, and which members have forgotten what they knew. */
@@ -27,6 +28,9 @@ final class AcceptorStores {
     private final int forgetfulMax;
     private final boolean mayHalt;
     private final @Nullable AcceptorReplay[] stores;
+
+    /** By acceptor: the instances whose batches its files have. A trimmed batch stays there until a purge. */
+    private final BitSet[] inFiles;
 
     /** By acceptor: the id of its store; unknown where it has none, or a commit has failed. */
     private final StorageId[] usable;
@@ -50,6 +54,7 @@ final class AcceptorStores {
         this.mayHalt = forgetfulMax >= first;
         this.forgetfulMax = forgetfulMax;
         this.stores = new AcceptorReplay[first + spares];
+        this.inFiles = Stream.generate(BitSet::new).limit(stores.length).toArray(BitSet[]::new);
         this.usable = new StorageId[first + spares];
         Arrays.fill(usable, StorageId.UNKNOWN);
     }
@@ -61,6 +66,7 @@ final class AcceptorStores {
             store = new AcceptorReplay(fresh);
             stores[acceptor] = store;
             usable[acceptor] = fresh;
+            inFiles[acceptor].clear();
             rejoining.clear(acceptor);
             checker.storeCreated(acceptor, fresh);
         }
@@ -78,12 +84,25 @@ final class AcceptorStores {
             if (write instanceof AcceptorWrite acceptorWrite) {
                 store.apply(acceptorWrite);
             }
-            if (write instanceof AcceptorWrite.ToldToRejoin) {
+            if (write instanceof AcceptorWrite.BatchAccepted accepted) {
+                inFiles[acceptor].set((int) accepted.instance());
+            } else if (write instanceof AcceptorWrite.ToldToRejoin) {
                 rejoining.set(acceptor);
             } else if (write instanceof AcceptorWrite.LogFormed && rejoining.get(acceptor)) {
                 faults.rejoined++;
             }
         }
+    }
+
+    /** Removes the batches up to an instance from an acceptor's files, as far as they are durably trimmed. */
+    void purge(int acceptor, long through) {
+        inFiles[acceptor].clear(0, (int) Math.min(through, checker.trimPoint(acceptor)) + 1);
+    }
+
+    /** The lowest instance whose batch an acceptor's files have; {@link Long#MAX_VALUE} if they have none. */
+    long firstInFiles(int acceptor) {
+        return stores[acceptor] == null || inFiles[acceptor].isEmpty() ? Long.MAX_VALUE
+                : inFiles[acceptor].nextSetBit(0);
     }
 
     /** A commit failed: the store is of no use any more. */

@@ -89,6 +89,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     private final TrafficCheck traffic;
     private final LivenessCheck liveness;
     private final BoundsCheck bounds;
+    private final CompletionCheck completion;
     private final History history = new History();
     private final LogsOfHistory logsOfHistory = new LogsOfHistory(history);
     private final List<ClusterListener> listeners = new ArrayList<>(List.of(logsOfHistory));
@@ -156,7 +157,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, mistakes, faults);
         this.recoveries = new Recoveries(events, random.fork("recoveries"), options, this, hangs, faults);
         this.handOvers = new HandOvers(events, random.fork("hand-overs"), options, this, faults, trace);
-        listeners.addAll(List.of(handOvers, hangs, recoveries, survivors));
+        this.completion = new CompletionCheck(this, acceptorStores, checks, faults.erasures);
+        listeners.addAll(List.of(handOvers, hangs, recoveries, survivors, completion,
+                new ErasureOperator(events, random.fork("erasures"), options.load().erasureNanosMean(), this, checks),
+                new AcceptorPurges(events, random.fork("purges"), this, acceptorStores)));
     }
 
     /** How many hosts of a type there are, members or not. */
@@ -590,6 +594,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     /** Checks what the healed cluster must achieve. */
     LivenessCheck liveness() {
         return liveness;
+    }
+
+    CompletionCheck completion() {
+        return completion;
     }
 
     long decided() {

@@ -11,6 +11,7 @@ import io.synod.simulation.check.Checks;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.learner.Backup;
 import io.synod.simulation.learner.Checkpoint;
+import io.synod.simulation.learner.ErasureCheck;
 import io.synod.simulation.learner.KeepingCheck;
 import io.synod.simulation.learner.LearnerDisk;
 import io.synod.simulation.learner.LearnerHttp;
@@ -52,6 +53,8 @@ final class LearnerStores {
     private final @Nullable LearnerDisk[] lent;
     /** The service of each learner's present or last life. */
     private final @Nullable LearnerService[] services;
+    /** By learner: up to which instance the log was decided when the learner last started with an empty store. */
+    private final long[] emptiedAt;
     /** What the present log takes over from former logs; null for nothing. */
     private @Nullable Continuation continuation;
     private int made;
@@ -65,10 +68,11 @@ final class LearnerStores {
         this.checker = checker;
         LearnerHttp http = new LearnerHttp(events, options.network(), random.fork("http"), connects);
         this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
-                new VouchingCheck(http, checker, checks), faults, trace);
+                new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), faults, trace);
         this.memory = options.cluster().learnerMemory();
         this.disks = new LearnerDisk[learners];
         this.lent = new LearnerDisk[learners];
+        this.emptiedAt = new long[learners];
         this.services = new LearnerService[learners];
     }
 
@@ -98,6 +102,7 @@ final class LearnerStores {
         if (memory || disk == null || !disk.open(configured)) {
             disk = new LearnerDisk(fresh, newDevice());
             disks[learner] = disk;
+            emptiedAt[learner] = checker.log().decided().watermark();
         }
         LearnerRecovery recovery = disk.recovery(fresh, configured);
         if (!Objects.equals(configured, continuation) || lent[learner] != null || checker.isLost(recovery.logId())) {
@@ -283,6 +288,18 @@ final class LearnerStores {
     private List<LearnerService> members() {
         return http().running().stream().filter(service -> checker.memberLearners().contains(service.learner().id())
                 && service.log().logId().equals(checker.logId())).toList();
+    }
+
+    /** Whether a learner has started with an empty store since an instance was decided. */
+    boolean wasEmptiedSince(int learner, long instance) {
+        return emptiedAt[learner] >= instance;
+    }
+
+    /** Checks that a learner has nothing left of the erasures up to an instance, whether it is up or down. */
+    void checkErased(int learner, long through) {
+        if (disks[learner] != null && services[learner] != null) {
+            service(learner).checkErased(through);
+        }
     }
 
     /** Ends all faults of the disks. */

@@ -155,6 +155,14 @@ final class LivenessCheck {
         return IntStream.range(0, members.end()).filter(members::contains).toArray();
     }
 
+    /** Whether every acceptor of the members votes, and every learner of the members can deliver the log. */
+    boolean doAllMembersWork() {
+        long start = checker.log().decided().members().newestStart();
+        return Arrays.stream(learners()).noneMatch(id -> gone.test(id) || checker.isStopped(id) || isLost(id))
+                && hosts.stream().filter(host -> isMember(host, RoleType.ACCEPTOR))
+                        .allMatch(host -> acceptorStores.isIntact(host.id(), start));
+    }
+
     /** Whether some learner asks for trims, and enough are up for acceptors that are nearly full to trim. */
     private boolean canTrim() {
         int delivering = 0;

@@ -80,6 +80,7 @@ public final class Simulation {
                 isSettled = probe("a recovery of the halted cluster");
             }
             if (isSettled) {
+                await("the last erasure", cluster.completion()::obstacle);
                 for (LastConsumer consumer : cluster.workload().startLastConsumers()) {
                     await("a consumer's results", consumer::obstacle, 2 * PATIENCE_NANOS, consumer::progress);
                 }

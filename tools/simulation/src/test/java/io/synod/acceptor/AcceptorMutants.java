@@ -460,4 +460,24 @@ public final class AcceptorMutants {
             }
         });
     }
+
+    /** It confirms an erasure while its files still have the trimmed batches. */
+    public static Roles confirmsErasuresAtTheTrim() {
+        return with(new AcceptorRules() {
+            @Override
+            long confirmsErasure(long purged, long durableTrimPoint) {
+                return durableTrimPoint;
+            }
+        });
+    }
+
+    /** It never has its store purged. */
+    public static Roles neverPurges() {
+        return with(new AcceptorRules() {
+            @Override
+            boolean mayPurge(long erasure, long durableTrimPoint) {
+                return false;
+            }
+        });
+    }
 }

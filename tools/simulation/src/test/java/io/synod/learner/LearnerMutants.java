@@ -2,6 +2,7 @@ package io.synod.learner;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Membership;
@@ -281,6 +282,36 @@ public final class LearnerMutants {
             @Override
             boolean moves(boolean holds) {
                 return true;
+            }
+        });
+    }
+
+    /** It confirms an erasure as soon as it has delivered it. */
+    public static Roles confirmsErasuresAtDelivery() {
+        return with(new LearnerRules() {
+            @Override
+            long confirmsErasure(long erased, long delivered) {
+                return delivered;
+            }
+        });
+    }
+
+    /** It calls an erasure complete without a word from the learners. */
+    public static Roles awaitsErasuresAtAcceptorsOnly() {
+        return with(new LearnerRules() {
+            @Override
+            boolean awaitsErasureAt(RoleType role, int id) {
+                return role == RoleType.ACCEPTOR;
+            }
+        });
+    }
+
+    /** It takes the confirmation of a former member for that of the member with the same id. */
+    public static Roles keepsConfirmationsOfErasures() {
+        return with(new LearnerRules() {
+            @Override
+            boolean forgetsConfirmations() {
+                return false;
             }
         });
     }

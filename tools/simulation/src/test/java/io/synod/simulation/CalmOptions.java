@@ -142,7 +142,7 @@ final class CalmOptions {
                 new FaultOptions(0, 0, 0, MILLIS, 0, layout.acceptors(), 0, 0, 0, 0, 0, 0, false, 0, 0, 0, 0, 0, 0),
                 LearnerFaultOptions.NONE,
                 new WorkloadOptions(WorkloadOptions.Pattern.STEADY, 1_000_000 * MILLIS, 1, 100, 5_000 * MILLIS,
-                        Long.MAX_VALUE, 0, 0, 0),
+                        Long.MAX_VALUE, 0, 0, 0, 0),
                 members,
                 ApplicationOptions.NONE);
     }

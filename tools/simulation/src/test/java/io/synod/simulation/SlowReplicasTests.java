@@ -45,7 +45,7 @@ class SlowReplicasTests {
             NetworkOptions network = new NetworkOptions(10 * MILLIS, 0, 0, 0, 0, MILLIS, 0, 0, 0, 16 << 10);
             Options calm = CalmOptions.ofEthernet(new ClusterLayout(count, count, count, true), network);
             WorkloadOptions load = new WorkloadOptions(WorkloadOptions.Pattern.STEADY, calm.load().intervalNanosMean(),
-                    1, VALUE_BYTES, deadlineNanos, Long.MAX_VALUE, 0, 0, 0);
+                    1, VALUE_BYTES, deadlineNanos, Long.MAX_VALUE, 0, 0, 0, 0);
             run = new DirectedRun(new Options(calm.seed(), calm.mix(), calm.faultyNanos(), calm.cluster(), network,
                     calm.disk(), calm.faults(), calm.learnerFaults(), load, calm.members(),
                     ApplicationOptions.NONE), roles);

@@ -10,6 +10,7 @@ import io.synod.model.Read;
 import io.synod.model.Selection;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.LabeledValue;
 import io.synod.role.Output;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.Host;
@@ -63,8 +64,11 @@ public final class LogWitness implements ClusterListener {
             int index = run.firstIndex();
             for (Bytes value : run.values()) {
                 String id = Payload.idOf(value);
+                LabeledValue labeled = LabeledValue.of(value);
                 if (id != null) {
                     read.returned(new Place(instance, index), id);
+                } else if (labeled != null && labeled.isErased()) {
+                    read.returnedErased(new Place(instance, index), labeled.labels().streams());
                 }
                 index++;
             }

@@ -7,7 +7,7 @@ import io.synod.protocol.stream.Place;
 public record Position(LogId log, Place place) {
 
     /** Returns a place as the history knows it. */
-    static io.synod.model.Place inHistory(Place place) {
+    public static io.synod.model.Place inHistory(Place place) {
         return new io.synod.model.Place(place.instance(), place.index());
     }
 }

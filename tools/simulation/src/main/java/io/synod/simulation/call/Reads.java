@@ -16,7 +16,9 @@ import io.synod.simulation.world.ClusterListener;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +33,17 @@ public final class Reads implements ClusterListener {
     /**
      * The selected values from one place up to, and without, another.
      *
-     * @param isAtEnd whether the learner had nothing further
+     * @param erased the streams of each erased value, by its place. Only a reader of the whole log gets any (rule E2)
+     * @param delivered the last instance that the learner had delivered
      */
-    record Page(LogId log, Place from, Place next, List<Entry> entries, boolean isAtEnd) {}
+    record Page(LogId log, Place from, Place next, List<Entry> entries, NavigableMap<Place, List<String>> erased,
+            long delivered) {
+
+        /** Whether the learner had nothing further. */
+        boolean isAtEnd() {
+            return next.instance() > delivered;
+        }
+    }
 
     private final History history;
     private final LearnerDesk learners;
@@ -114,18 +124,21 @@ public final class Reads implements ClusterListener {
         Place first = from == null ? new Place(log.first(), 0) : from.place();
         Place next = first;
         List<Entry> entries = new ArrayList<>();
+        NavigableMap<Place, List<String>> erased = new TreeMap<>();
         do {
             ServedLog.Page page = log.page(from == null ? LogId.UNKNOWN : from.log(), next, PAGE_VALUES_MAX);
             for (ServedLog.Value value : page.values()) {
-                String id = filter == null || filter.matches(LabeledValue.of(value.bytes()))
-                        ? Payload.idOf(value.bytes()) : null;
+                LabeledValue labeled = LabeledValue.of(value.bytes());
+                String id = filter == null || filter.matches(labeled) ? Payload.idOf(value.bytes()) : null;
                 if (id != null) {
                     entries.add(new Entry(new Place(value.instance(), value.index()), id));
+                } else if (filter == null && labeled != null && labeled.isErased()) {
+                    erased.put(new Place(value.instance(), value.index()), labeled.labels().streams());
                 }
             }
             next = page.next();
         } while (next.instance() <= through);
-        return new Page(log.logId(), first, next, entries, next.instance() > log.last());
+        return new Page(log.logId(), first, next, entries, erased, log.last());
     }
 
     private void record(Read read, Page page, boolean isLinearizable) {
@@ -134,7 +147,13 @@ public final class Reads implements ClusterListener {
             return;
         }
         read.from(page.log.toString(), Position.inHistory(page.from));
-        page.entries.forEach(entry -> read.returned(Position.inHistory(entry.place), entry.id));
+        read.servedAfter(page.delivered);
+        NavigableMap<Place, Runnable> inOrder = new TreeMap<>();
+        page.entries.forEach(
+                entry -> inOrder.put(entry.place, () -> read.returned(Position.inHistory(entry.place), entry.id)));
+        page.erased.forEach(
+                (place, streams) -> inOrder.put(place, () -> read.returnedErased(Position.inHistory(place), streams)));
+        inOrder.values().forEach(Runnable::run);
         read.reached(Position.inHistory(page.next));
         if (isLinearizable) {
             read.endedLinearizable();

@@ -3,10 +3,7 @@ package io.synod.simulation.check;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.LogState;
-import io.synod.learner.Run;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.Place;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -154,15 +151,9 @@ final class LearnerMirror {
                 instance == delivered + 1, "S7", "learner %d delivers instance %d after %d", id, instance, delivered);
         checks.that(
                 log.decided().isDecided(instance), "S6", "learner %d delivers instance %d undecided", id, instance);
-        checks.that(
-                log.decided().decided(instance).equals(delivery.batch()),
-                "S7",
-                "learner %d delivers another batch in instance %d than was decided",
-                id,
-                instance);
         delivered = instance;
         recorded = Math.max(recorded, instance);
-        compare(instance, delivery.runs(), log.deliveries(instance));
+        log.compare("learner " + id + " delivers", delivery, 0);
     }
 
     /** A snapshot has the consumers where the log has moved them. Its streams show in what is delivered after it. */
@@ -175,46 +166,5 @@ final class LearnerMirror {
         Map<String, Place> expected = new TreeMap<>(log.consumers(snapshot.instance()));
         checks.that(kept.equals(expected), "T11", "learner %d has the consumers %s after instance %d; the log says %s",
                 id, kept, snapshot.instance(), expected);
-    }
-
-    private void compare(long instance, List<Run> runs, List<ReferenceSessions.Delivery> expected) {
-        int index = 0;
-        for (Run run : runs) {
-            checks.that(
-                    run.firstIndex() == index,
-                    "S8",
-                    "learner %d gives a value of instance %d the index %d, not %d",
-                    id,
-                    instance,
-                    run.firstIndex(),
-                    index);
-            long number = run.firstNumber();
-            for (Bytes value : run.values()) {
-                ReferenceSessions.Delivery next = index < expected.size() ? expected.get(index) : null;
-                checks.that(
-                        next != null
-                                && next.session().equals(run.session())
-                                && next.number() == number
-                                && next.value().equals(value),
-                        "S8",
-                        "learner %d delivers number %d of session %s at %d:%d; the log says %s",
-                        id,
-                        number,
-                        run.session(),
-                        instance,
-                        index,
-                        next);
-                index++;
-                number++;
-            }
-        }
-        checks.that(
-                index == expected.size(),
-                "S8",
-                "learner %d delivers %d values of instance %d; the log says %d",
-                id,
-                index,
-                instance,
-                expected.size());
     }
 }

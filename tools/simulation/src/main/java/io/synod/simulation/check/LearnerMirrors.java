@@ -61,7 +61,7 @@ final class LearnerMirrors {
     /** Another log continues after an instance. Call this while the decided log is still the former one. */
     void continueAfter(long last, IntPredicate runsOn) {
         IntStream.range(0, mirrors.size()).filter(runsOn).forEach(learner -> leftBehind.computeIfAbsent(learner,
-                _ -> new LeftBehindLearner(learner, get(learner).delivered(), log.decided(), checks)));
+                _ -> new LeftBehindLearner(learner, get(learner).delivered(), log.decided(), log.erasures(), checks)));
         hashes.keySet().removeIf(instance -> instance > last);
         mirrors.forEach(mirror -> mirror.continueAfter(last));
     }

@@ -15,12 +15,14 @@ import java.util.Map;
 final class LeftBehindLearner {
 
     private final int id;
+    private final DecidedErasures erasures;
     private final Checks checks;
     private final Map<Long, Bytes> undelivered = new HashMap<>();
     private long delivered;
 
     /** @param log the learner's log, at its end */
-    LeftBehindLearner(int id, long delivered, DecidedLog log, Checks checks) {
+    LeftBehindLearner(int id, long delivered, DecidedLog log, DecidedErasures erasures, Checks checks) {
+        this.erasures = erasures;
         this.id = id;
         this.delivered = delivered;
         this.checks = checks;
@@ -35,7 +37,8 @@ final class LeftBehindLearner {
         switch (output) {
             case Delivered next -> {
                 Bytes decided = undelivered.get(next.instance());
-                checks.that(next.instance() == delivered + 1 && decided != null && next.batch().equals(decided),
+                checks.that(next.instance() == delivered + 1 && decided != null
+                        && erasures.isFormOf(decided, next.batch()),
                         "R1", "learner %d of a former log delivers in instance %d what that log has not decided", id,
                         next.instance());
                 delivered++;

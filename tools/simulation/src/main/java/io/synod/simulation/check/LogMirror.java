@@ -1,11 +1,15 @@
 package io.synod.simulation.check;
 
+import io.synod.learner.Delivered;
+import io.synod.learner.Run;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.stream.Place;
 import io.synod.simulation.check.SubmittedValues.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The decided log, what it delivers by the rules of sessions, and what users know of it. */
 public final class LogMirror {
@@ -13,6 +17,7 @@ public final class LogMirror {
     private final DecidedLog decided;
     private final SubmittedValues submitted;
     private final SubmittedAppends appends;
+    private final DecidedErasures erasures = new DecidedErasures();
     private final Checks checks;
     private ReferenceSessions sessions;
     private final List<List<ReferenceSessions.Delivery>> deliveries = new ArrayList<>();
@@ -34,6 +39,7 @@ public final class LogMirror {
         deliveries.clear();
         consumers.clear();
         appends.continueAfter(0);
+        erasures.continueAfter(0, Set.of());
     }
 
     /** Another log continues after an instance. */
@@ -48,6 +54,7 @@ public final class LogMirror {
             sessions.apply(instance, decided.decided(instance)).stream().filter(delivery -> !delivery.isOfAppend())
                     .forEach(delivery -> submitted.deliveredBefore(delivery.session(), delivery.value()));
         }
+        erasures.continueAfter(last, sessions.waiting());
     }
 
     public DecidedLog decided() {
@@ -60,6 +67,45 @@ public final class LogMirror {
 
     public SubmittedAppends appends() {
         return appends;
+    }
+
+    public DecidedErasures erasures() {
+        return erasures;
+    }
+
+    /**
+     * Checks an instance as a learner delivers, serves or replays it. It must be the decided one, but for what may be
+     * erased (rules S7, S8, E2 and E4).
+     *
+     * @param who says who does what, as in "learner 1 delivers"
+     * @param erasedThrough the erasures up to this instance must show
+     */
+    public void compare(String who, Delivered given, long erasedThrough) {
+        long instance = given.instance();
+        checks.that(erasures.isFormOf(decided.decided(instance), given.batch()), "S7",
+                "%s another batch in instance %d than was decided", who, instance);
+        List<ReferenceSessions.Delivery> expected = deliveries(instance);
+        int index = 0;
+        for (Run run : given.runs()) {
+            checks.that(run.firstIndex() == index, "S8", "%s a value of instance %d with the index %d, not %d", who,
+                    instance, run.firstIndex(), index);
+            long number = run.firstNumber();
+            for (Bytes value : run.values()) {
+                ReferenceSessions.Delivery next = index < expected.size() ? expected.get(index) : null;
+                Place place = new Place(instance, index);
+                checks.that(next != null && next.session().equals(run.session()) && next.number() == number
+                        && erasures.isFormOf(next, place, value), "S8",
+                        "%s number %d of session %s at %s; the log says %s", who, number, run.session(), place, next);
+                if (erasedThrough > instance && value.equals(expected.get(index).value())) {
+                    checks.that(!erasures.reaches(erasedThrough, value, place), "E2",
+                            "%s the value at %s, which is erased", who, place);
+                }
+                index++;
+                number++;
+            }
+        }
+        checks.that(index == expected.size(), "S8", "%s %d values of instance %d; the log says %d", who, index,
+                instance, expected.size());
     }
 
     /** The streams and consumers after all that is decided. */
@@ -88,6 +134,7 @@ public final class LogMirror {
             long instance = deliveries.size() + 1L;
             List<ReferenceSessions.Delivery> next = sessions.apply(instance, decided.decided(instance));
             deliveries.add(next);
+            erasures.decided(instance, decided.decided(instance), next, sessions);
             consumers.add(sessions.streams().consumers());
             sessions.turns().forEach(appends::turned);
             for (int index = 0; index < next.size(); index++) {

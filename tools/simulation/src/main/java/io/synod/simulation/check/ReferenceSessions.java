@@ -13,9 +13,11 @@ import io.synod.simulation.check.SubmittedAppends.Turn;
 import io.synod.simulation.check.SubmittedAppends.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ public final class ReferenceSessions {
 
     /** A value's delivery. */
     public record Delivery(SessionId session, long number, Bytes value, boolean isOfAppend) {}
+
+    /** A number of a session. */
+    record Slot(SessionId session, long number) {}
 
     /** The append that took a key, where it did, and whether the protocol level there overlooks a retry's headers. */
     private record First(AtomicAppend append, Place place, boolean overlooksHeaders) {}
@@ -82,6 +87,13 @@ public final class ReferenceSessions {
     /** The appends that had their turn in the last instance. */
     List<Turn> turns() {
         return turns;
+    }
+
+    /** The values that are decided and wait for their turn. */
+    Set<Slot> waiting() {
+        Set<Slot> waiting = new HashSet<>();
+        sessions.forEach((id, session) -> session.buffered.keySet().forEach(one -> waiting.add(new Slot(id, one))));
+        return waiting;
     }
 
     /** How many sessions are open. */

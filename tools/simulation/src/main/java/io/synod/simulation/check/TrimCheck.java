@@ -10,6 +10,7 @@ import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.PurgeRequest;
 import io.synod.protocol.message.RegisterLearner;
 import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimRequest;
@@ -116,7 +117,8 @@ public final class TrimCheck {
         if (!learners.contains(sender) && !former.contains(sender)) {
             return;
         }
-        if (message instanceof RegisterLearner || message instanceof Report || message instanceof TrimRequest) {
+        if (message instanceof RegisterLearner || message instanceof Report || message instanceof TrimRequest
+                || message instanceof PurgeRequest purge && purge.logId().equals(log)) {
             seenNanos[sender] = nowNanos;
             excluded[sender] = false;
         }

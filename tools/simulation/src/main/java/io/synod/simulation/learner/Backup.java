@@ -43,7 +43,7 @@ public final class Backup {
         Map.Entry<Long, LearnerSnapshot> base = copy.snapshots.floorEntry(last);
         LogState state = base == null ? LogState.empty() : LogState.of(base.getValue());
         copy.log.subMap(state.position(), false, last, true)
-                .forEach((instance, it) -> state.apply(instance, it.batch().checksum(), it.batch()));
+                .forEach((instance, it) -> state.apply(instance, it.batch()));
         return state.nextLevel();
     }
 

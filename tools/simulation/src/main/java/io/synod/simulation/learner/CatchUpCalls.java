@@ -8,6 +8,7 @@ import io.synod.learner.Learner;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.runtime.LoopTask;
 import io.synod.simulation.learner.Refusal.Reason;
 import io.synod.simulation.random.SeededRandom;
@@ -109,7 +110,11 @@ final class CatchUpCalls {
                     effects);
             around.checker().recorded(learner.id(), learner.delivered());
             switch (PartVerdict.of(learned, first, count)) {
-                case TAKEN -> learn(logId, first + count, batches.subList(count, batches.size()), 0);
+                case TAKEN -> {
+                    around.faults().erasures.replayed +=
+                            batches.stream().limit(count).filter(batch -> RewrittenBatch.headLength(batch) > 0).count();
+                    learn(logId, first + count, batches.subList(count, batches.size()), 0);
+                }
                 case AGAIN -> learn(logId, first, batches, PartVerdict.ROOM_WAIT_NANOS);
                 case WRONG, TOO_LATE -> next();
             }

@@ -3,6 +3,7 @@ package io.synod.simulation.learner;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.retention.RetainedLog;
 import io.synod.retention.RetainedLog.Drop;
@@ -90,8 +91,8 @@ final class DurableStore implements LogStore {
         long millis = life.wallMillis();
         hand(() -> {
             writes.add(() -> {
-                disk.log.clear();
-                disk.snapshots.clear();
+                disk.dropInstances(disk.log);
+                disk.dropSnapshots(disk.snapshots);
                 disk.marks.clear();
                 disk.first = snapshot.instance() + 1;
                 disk.last = snapshot.instance();
@@ -150,9 +151,10 @@ final class DurableStore implements LogStore {
     private void drop(Drop drop) {
         writes.add(() -> {
             switch (drop) {
-                case Drop.Snapshot(long instance) -> disk.snapshots.remove(instance);
+                case Drop.Snapshot(long instance) ->
+                        disk.dropSnapshots(disk.snapshots.subMap(instance, true, instance, true));
                 case Drop.Log(long through) -> {
-                    disk.log.headMap(through, true).clear();
+                    disk.dropInstances(disk.log.headMap(through, true));
                     disk.marks.headMap(through, false).clear();
                     disk.first = through + 1;
                 }
@@ -166,6 +168,54 @@ final class DurableStore implements LogStore {
             reports.stored(disk.last);
         }
         writes.clear();
+    }
+
+    @Override
+    public void beginErasure(long instance, Bytes batch) {
+        hand(() -> writes.add(() -> disk.erasures.put(instance, batch)));
+    }
+
+    @Override
+    public Map<Long, Bytes> unfinishedErasures() {
+        return disk.erasures;
+    }
+
+    @Override
+    public void rewrite(Delivered delivered) {
+        Delivered former = disk.log.replace(delivered.instance(), delivered);
+        if (former != null) {
+            disk.deadInstances.add(former);
+        }
+    }
+
+    @Override
+    public void rewrite(LearnerSnapshot snapshot) {
+        LearnerSnapshot former = disk.snapshots.replace(snapshot.instance(), snapshot);
+        if (former != null) {
+            disk.deadSnapshots.add(former);
+        }
+    }
+
+    /** Retention drops a snapshot together with the log after it. */
+    @Override
+    public void dropSnapshot(long instance) {}
+
+    /** What retention has decided to drop is dropped first, since the pass has not visited it. */
+    @Override
+    public void purge() {
+        apply();
+        disk.deadInstances.clear();
+        disk.deadSnapshots.clear();
+    }
+
+    @Override
+    public void endErasures(long through) {
+        disk.erasures.headMap(through, true).clear();
+    }
+
+    @Override
+    public boolean isSound() {
+        return !disk.hasFailed() && disk.damage() == null;
     }
 
     @Override

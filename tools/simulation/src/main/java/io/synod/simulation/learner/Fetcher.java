@@ -141,7 +141,7 @@ final class Fetcher {
         }
         ObjectTails tails = new ObjectTails(List.of(new ObjectBase(base.name(), base.instance())));
         LogState state = LogState.of(base.state());
-        batches.forEach(batch -> tails.add(batch, state.apply(tails.last() + 1, batch.checksum(), batch)));
+        batches.forEach(batch -> tails.add(batch, state.apply(tails.last() + 1, batch)));
         checkpoints.append(tails.tails().getFirst(), state.snapshot(own));
     }
 

@@ -13,6 +13,7 @@ import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.VirtualDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,11 @@ public final class LearnerDisk {
     final NavigableMap<Long, Delivered> log = new TreeMap<>();
     final NavigableMap<Long, LearnerSnapshot> snapshots = new TreeMap<>();
     final NavigableMap<Long, Mark> marks = new TreeMap<>();
+    /** The batches of the unfinished erasures, by instance. */
+    final NavigableMap<Long, Bytes> erasures = new TreeMap<>();
+    /** The records that were replaced or dropped. They stay in the files until a purge. */
+    final List<Delivered> deadInstances = new ArrayList<>();
+    final List<LearnerSnapshot> deadSnapshots = new ArrayList<>();
     final List<Checkpoint> checkpoints = new ArrayList<>();
     /** The checkpoints in which a bit has flipped. Nobody knows that until they are read. */
     final List<Checkpoint> damagedCheckpoints = new ArrayList<>();
@@ -60,12 +66,27 @@ public final class LearnerDisk {
         copy.log.putAll(log);
         copy.snapshots.putAll(snapshots);
         copy.marks.putAll(marks);
+        copy.erasures.putAll(erasures);
+        copy.deadInstances.addAll(deadInstances);
+        copy.deadSnapshots.addAll(deadSnapshots);
         checkpoints.stream().filter(selected).forEach(copy.checkpoints::add);
         copy.damagedCheckpoints.addAll(damagedCheckpoints);
         copy.logId = logId;
         copy.first = first;
         copy.last = last;
         return copy;
+    }
+
+    /** Drops a part of {@link #log}. */
+    void dropInstances(Map<Long, Delivered> part) {
+        deadInstances.addAll(part.values());
+        part.clear();
+    }
+
+    /** Drops a part of {@link #snapshots}. */
+    void dropSnapshots(Map<Long, LearnerSnapshot> part) {
+        deadSnapshots.addAll(part.values());
+        part.clear();
     }
 
     /** The log of the stored instances; unknown if there are none. */
@@ -140,8 +161,9 @@ public final class LearnerDisk {
         }
         if (kept < last) {
             last = kept;
-            log.tailMap(last, false).clear();
-            snapshots.tailMap(last, false).clear();
+            dropInstances(log.tailMap(last, false));
+            dropSnapshots(snapshots.tailMap(last, false));
+            erasures.tailMap(last, false).clear();
             marks.tailMap(last, false).clear();
             damaged.removeIf(instance -> instance > kept);
         }

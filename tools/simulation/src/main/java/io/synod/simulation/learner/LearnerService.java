@@ -1,5 +1,6 @@
 package io.synod.simulation.learner;
 
+import io.synod.learner.BufferedValues;
 import io.synod.learner.Delivered;
 import io.synod.learner.Learner;
 import io.synod.learner.LearnerNotice;
@@ -10,11 +11,13 @@ import io.synod.learner.LearnerStopped;
 import io.synod.learner.ObjectHistory;
 import io.synod.learner.ReadPoint;
 import io.synod.learner.StoreDamage;
+import io.synod.protocol.Levels;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import io.synod.simulation.option.KeepingOptions;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.Host;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,8 @@ public final class LearnerService {
     private final Fetcher fetcher;
     private final Keeper keeper;
     private final CatchUpCalls catchUp;
+    private final Eraser eraser;
+    private final LearnerDisk disk;
 
     /**
      * Makes the service of a host that is about to start.
@@ -68,24 +73,36 @@ public final class LearnerService {
         KeepingOptions options = around.options().cluster().keeping();
         this.around = around;
         this.learner = learner;
+        this.disk = disk;
         this.life = new Life(around.events(), host);
         this.hasDisk = !around.options().cluster().learnerMemory();
         this.store = hasDisk ? new DurableStore(disk, options.retention(), life, random, new StoreReports())
                 : new MemoryStore();
-        this.log = new ServedLog(life, store, around.options().cluster().memoryInstances(), learner.logId(),
-                continuation);
+        this.log = new ServedLog(life, store, around.erasureCheck(), around.options().cluster().memoryInstances(),
+                learner.logId(), continuation);
         this.checkpoints = new StoredCheckpoints(disk, store, log, options.checkpointsKept(), continuation, life,
-                around.keepingCheck(), around.trace());
+                around.keepingCheck(), around.trace(), this::withoutValues);
         this.peers = new Peers(around.http(), host, peer -> around.vouchingCheck().listed(learner.id(), peer));
         this.fetcher = new Fetcher(around.machines().checkpointExchange(), learner, log, checkpoints, peers, life,
                 random, around.trace());
         this.keeper = new Keeper(around.machines().objectKeeping(), log, store, checkpoints, fetcher, life, random);
         this.catchUp = new CatchUpCalls(learner, peers, life, random, around);
+        this.eraser = new Eraser(around, learner, store, log, checkpoints, life, random.fork("eraser"));
+    }
+
+    /** At a level with erasures, the state of a checkpoint has no bytes of the streams' values that wait (rule E3). */
+    private LearnerSnapshot withoutValues(LearnerSnapshot state) {
+        boolean erases = host().node().memberships().newest().level() >= Levels.BOUND
+                && around.machines().takes(EraserStep.CHECKPOINTS);
+        LearnerSnapshot erased = erases ? BufferedValues.erase(state, _ -> true) : null;
+        around.faults().erasures.checkpoints += erased == null ? 0 : 1;
+        return erased == null ? state : erased;
     }
 
     /** Begins to answer calls and to exchange checkpoints. Call this before the host starts. */
     public void start() {
         around.http().listen(this);
+        eraser.start();
         if (hasDisk) {
             fetcher.start();
             around.vouchingCheck().unsettled(this);
@@ -97,11 +114,13 @@ public final class LearnerService {
         switch (output) {
             case Delivered delivered -> {
                 log.nameLog(learner.logId());
+                eraser.delivering(delivered);
                 log.append(delivered);
             }
             case LearnerSnapshot snapshot -> store.snapshot(snapshot);
             case LearnerRestored(LearnerSnapshot snapshot) -> {
                 log.nameLog(learner.logId());
+                eraser.skipping(snapshot);
                 log.restore(snapshot);
                 if (hasDisk) {
                     fetcher.skipped();
@@ -183,6 +202,12 @@ public final class LearnerService {
     boolean hasFetched(String name) {
         Checkpoint newest = checkpoints.newest(name);
         return newest != null && newest.instance() + 1 >= log.first() || checkpoints.wasDamaged(name);
+    }
+
+    /** Checks that this learner has nothing left of the erasures up to an instance, in its files or in memory. */
+    public void checkErased(long through) {
+        around.erasureCheck().holdsNothing(host(), through, disk, life.isOn() ? log.recent() : List.of(),
+                store.snapshots().values());
     }
 
     Peers peers() {

@@ -3,7 +3,9 @@ package io.synod.simulation.learner;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.StoreDamage;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,38 @@ final class MemoryStore implements LogStore {
         snapshots.clear();
         snapshot(snapshot);
         stored = snapshot.instance();
+    }
+
+    @Override
+    public void beginErasure(long instance, Bytes batch) {}
+
+    @Override
+    public Map<Long, Bytes> unfinishedErasures() {
+        return Map.of();
+    }
+
+    @Override
+    public void rewrite(Delivered delivered) {}
+
+    @Override
+    public void rewrite(LearnerSnapshot snapshot) {
+        snapshots.replace(snapshot.instance(), snapshot);
+    }
+
+    @Override
+    public void dropSnapshot(long instance) {
+        snapshots.remove(instance);
+    }
+
+    @Override
+    public void purge() {}
+
+    @Override
+    public void endErasures(long through) {}
+
+    @Override
+    public boolean isSound() {
+        return true;
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.synod.simulation.learner;
 
 import io.synod.catchup.PeerOffers;
+import io.synod.learner.BufferedValues;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
+import io.synod.learner.LearnerSnapshot;
 import io.synod.protocol.Bytes;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,12 +32,18 @@ final class PeerAnswers {
     }
 
     List<Long> snapshots() {
-        return offers().snapshots(List.copyOf(store.snapshots().keySet()));
+        return offers().snapshots(List.copyOf(store.snapshots().keySet())).stream()
+                .filter(instance -> states().anyMatch(state -> state.instance() == instance)).toList();
+    }
+
+    /** A learner that began with a checkpoint's erased state would deliver values as erased that are not. */
+    private Stream<LearnerSnapshot> states() {
+        return Stream.concat(store.snapshots().values().stream(),
+                checkpoints.all().stream().map(Checkpoint::state).filter(state -> !BufferedValues.areErasedIn(state)));
     }
 
     Bytes snapshot(long instance) {
-        return Stream.concat(checkpoints.all().stream().map(Checkpoint::state), store.snapshots().values().stream())
-                .filter(state -> state.instance() == instance).findFirst()
+        return states().filter(state -> state.instance() == instance).findFirst()
                 .orElseThrow(() -> new Refusal(Refusal.Reason.NOT_FOUND, "there is no such snapshot here")).state();
     }
 

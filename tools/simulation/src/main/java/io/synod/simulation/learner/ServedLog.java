@@ -1,5 +1,6 @@
 package io.synod.simulation.learner;
 
+import io.synod.erasure.Erasures;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
 import io.synod.learner.Run;
@@ -12,7 +13,9 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
 import io.synod.simulation.learner.Refusal.Reason;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -44,10 +47,12 @@ public final class ServedLog {
 
     private final Life life;
     private final LogStore store;
+    private final ErasureCheck check;
     private final long recentMax;
     private final @Nullable Continuation continuation;
     private final NavigableMap<Long, Delivered> recent = new TreeMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
+    private Erasures mask = new Erasures(Map.of());
     private LogId logId;
     private long last;
     /** No instance before this one is retained, even if the store still has it. */
@@ -56,7 +61,9 @@ public final class ServedLog {
     private @Nullable String noMember;
 
     /** @param recentMax how many instances are in memory */
-    ServedLog(Life life, LogStore store, long recentMax, LogId logId, @Nullable Continuation continuation) {
+    ServedLog(Life life, LogStore store, ErasureCheck check, long recentMax, LogId logId,
+            @Nullable Continuation continuation) {
+        this.check = check;
         this.life = life;
         this.store = store;
         this.recentMax = recentMax;
@@ -84,6 +91,21 @@ public final class ServedLog {
         last = snapshot.instance();
         floor = last + 1;
         wake();
+    }
+
+    /** From now on readers and peers get the instances through these erasures. */
+    void mask(Erasures unfinished) {
+        mask = unfinished;
+    }
+
+    void rewrite(Delivered delivered) {
+        recent.replace(delivered.instance(), delivered);
+        store.rewrite(delivered);
+    }
+
+    /** The instances that are in memory, without a mask. */
+    Collection<Delivered> recent() {
+        return recent.values();
     }
 
     void stop(String why) {
@@ -148,6 +170,18 @@ public final class ServedLog {
      * @throws Refusal if the instance is gone or damaged
      */
     public @Nullable Delivered get(long instance) {
+        Delivered stored = unmasked(instance);
+        if (stored == null) {
+            return null;
+        }
+        Delivered served = mask.mask(stored);
+        check.served(life.host(), this, served);
+        return served;
+    }
+
+    /** As {@link #get}, for an instance as it is stored. */
+    @Nullable
+    Delivered unmasked(long instance) {
         if (instance > last) {
             return null;
         }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps on a learner's disk the checkpoints that a {@link CheckpointCatalog} accepts. */
@@ -21,21 +22,31 @@ final class StoredCheckpoints {
     private final LearnerDisk disk;
     private final LogStore store;
     private final ServedLog log;
+    private final int kept;
+    private final @Nullable Continuation continuation;
     private final Life life;
     private final KeepingCheck check;
     private final Trace trace;
+    private final UnaryOperator<LearnerSnapshot> withoutValues;
     private CheckpointCatalog<Checkpoint> catalog;
 
+    /** @param withoutValues returns a state as a checkpoint may keep it (rule E3) */
     StoredCheckpoints(LearnerDisk disk, LogStore store, ServedLog log, int kept, @Nullable Continuation continuation,
-            Life life, KeepingCheck check, Trace trace) {
+            Life life, KeepingCheck check, Trace trace, UnaryOperator<LearnerSnapshot> withoutValues) {
+        this.withoutValues = withoutValues;
         this.disk = disk;
         this.store = store;
         this.log = log;
         this.life = life;
         this.check = check;
         this.trace = trace;
-        this.catalog = new CheckpointCatalog<>(kept, continuation,
-                disk.checkpoints.stream().map(Checkpoint::toEntry).toList());
+        this.kept = kept;
+        this.continuation = continuation;
+        this.catalog = load();
+    }
+
+    private CheckpointCatalog<Checkpoint> load() {
+        return new CheckpointCatalog<>(kept, continuation, disk.checkpoints.stream().map(Checkpoint::toEntry).toList());
     }
 
     /** The checkpoints that are valid in the learner's log, the oldest first. */
@@ -87,7 +98,8 @@ final class StoredCheckpoints {
 
     Checkpoint put(String name, LearnerSnapshot state, Bytes bytes) {
         requireKept(name, state.instance());
-        Checkpoint stored = new Checkpoint(name, state.instance(), state.logId(), life.wallNanos(), bytes, state);
+        Checkpoint stored = new Checkpoint(name, state.instance(), state.logId(), life.wallNanos(), bytes,
+                withoutValues.apply(state));
         List<Checkpoint> before = all(name);
         CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored.toEntry(), log.last());
         catalog = added.catalog();
@@ -97,6 +109,19 @@ final class StoredCheckpoints {
         trace.print(() -> life.host() + " stores the checkpoint " + stored);
         check.added(life.host(), stored, before, all(name), store.first(), log.last());
         return stored;
+    }
+
+    /** Erases the waiting values in the checkpoints that were stored before the log's level had erasures. */
+    void eraseBuffered() {
+        disk.checkpoints.replaceAll(former -> {
+            LearnerSnapshot state = withoutValues.apply(former.state());
+            Checkpoint erased =
+                    new Checkpoint(former.name(), former.instance(), former.log(), former.storedNanos(), former.bytes(),
+                            state);
+            disk.damagedCheckpoints.replaceAll(damaged -> damaged.equals(former) ? erased : damaged);
+            return erased;
+        });
+        catalog = load();
     }
 
     /** Stores the next checkpoint of an object, unless a newer checkpoint has taken the place of the tail's base. */
@@ -128,7 +153,7 @@ final class StoredCheckpoints {
         LogState state = nearest == null ? LogState.empty() : LogState.of(nearest);
         while (state.position() < instance) {
             Bytes batch = Objects.requireNonNull(log.get(state.position() + 1)).batch();
-            state.apply(state.position() + 1, batch.checksum(), batch);
+            state.apply(state.position() + 1, batch);
         }
         return state.snapshot(log.logId());
     }

@@ -15,5 +15,6 @@ public record Surroundings(
         ClusterChecker checker,
         KeepingCheck keepingCheck,
         VouchingCheck vouchingCheck,
+        ErasureCheck erasureCheck,
         FaultCounters faults,
         Trace trace) {}

@@ -22,7 +22,7 @@ public record ApplicationOptions(int registerPrograms, int lockPrograms, long pr
 
     private static final long SECOND = 1_000_000_000L;
 
-    private static final Set<Mix> MIXES = EnumSet.of(Mix.BROAD, Mix.OPERATIONS, Mix.RECOVERIES);
+    private static final Set<Mix> MIXES = EnumSet.of(Mix.BROAD, Mix.ERASURES, Mix.OPERATIONS, Mix.RECOVERIES);
 
     /** So many runs of these mixes have applications. */
     private static final double SHARE = 0.3;

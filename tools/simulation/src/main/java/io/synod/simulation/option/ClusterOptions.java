@@ -102,7 +102,7 @@ public record ClusterOptions(
             case LEFTOVERS -> 3;
             case CRASHES, DUELS -> 2;
             case REJOINS -> random.between(2, 3);
-            case BROAD, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, STORES, STREAMS, TIGHT ->
+            case BROAD, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, STORES, ERASURES, STREAMS, TIGHT ->
                     random.pick(1, 2, 2, 3);
         };
         int learners = mix == Mix.FORMING ? 1 : random.between(mix == Mix.FULL || mix == Mix.STORES ? 2 : 1, 3);

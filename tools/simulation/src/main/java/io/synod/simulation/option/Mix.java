@@ -12,6 +12,8 @@ public enum Mix {
     DUELS,
     /** Several proposers that take the lead from each other all the time. */
     ELECTIONS,
+    /** Shorter runs like those of {@link #STREAMS}, some with applications, in which an operator erases streams. */
+    ERASURES,
     /** Acceptors on volatile storage that crash while the log is being formed. */
     FORMING,
     /** Acceptors that store little, and a learner that goes down and never returns: values are decided all the same. */
@@ -52,5 +54,10 @@ public enum Mix {
     /** Queues and tables so small that they are often full. */
     TIGHT,
     /** Frequent trims, learners that lag, leaders that were behind. */
-    TRIMMING
+    TRIMMING;
+
+    /** Whether every run has streams, in a cluster that is drawn as that of another mix. */
+    boolean isAboutStreams() {
+        return this == STREAMS || this == ERASURES;
+    }
 }

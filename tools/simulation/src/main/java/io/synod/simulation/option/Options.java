@@ -38,8 +38,8 @@ public record Options(
         SeededRandom random = new SeededRandom(seed).fork("options").fork(mix.name());
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
         long faultyNanos = (mix == Mix.BROAD || mix == Mix.RECOVERIES) && random.chance(0.03) ? 240 * SECOND
-                : random.between(25, 45) * SECOND;
-        Mix like = mix != Mix.STREAMS ? mix : random.fork("like").pick(Mix.BROAD, Mix.OPERATIONS, Mix.RECOVERIES,
+                : (mix == Mix.ERASURES ? random.between(10, 20) : random.between(25, 45)) * SECOND;
+        Mix like = !mix.isAboutStreams() ? mix : random.fork("like").pick(Mix.BROAD, Mix.OPERATIONS, Mix.RECOVERIES,
                 Mix.SESSIONS, Mix.SESSIONS, Mix.STORES, Mix.MEMBERS, Mix.TRIMMING);
         Mix drawn = switch (like) {
             case BROAD -> random.fork("mix").chance(0.1) ? Mix.OPERATIONS : like;
@@ -58,8 +58,8 @@ public record Options(
                 DiskOptions.draw(random.fork("disk")),
                 FaultOptions.draw(random.fork("faults"), drawn, cluster),
                 LearnerFaultOptions.draw(random.fork("learner faults"), drawn, cluster),
-                WorkloadOptions.draw(random.fork("load"), mix == Mix.STREAMS ? mix : drawn, cluster),
-                mix == Mix.STREAMS ? members.reachingNewestLevel() : members,
+                WorkloadOptions.draw(random.fork("load"), mix.isAboutStreams() ? mix : drawn, cluster),
+                mix.isAboutStreams() ? members.reachingNewestLevel() : members,
                 ApplicationOptions.draw(random.fork("applications"), mix));
     }
 

@@ -14,10 +14,11 @@ import io.synod.simulation.random.SeededRandom;
  * @param keyedShare how often, of 1, a user submits a value with an idempotency key instead, new or again
  * @param readNanosMean the mean time between linearizable reads; 0 if there are none
  * @param streams how many streams users write; 0 if they use no streams, appends, filtered reads or consumers
+ * @param erasureNanosMean the mean time between two erasures; 0 if there are none
  */
 public record WorkloadOptions(
         Pattern pattern, long intervalNanosMean, int burstMax, int valueBytesMax, long deadlineNanos,
-        long idleNanos, double keyedShare, long readNanosMean, int streams) {
+        long idleNanos, double keyedShare, long readNanosMean, int streams, long erasureNanosMean) {
 
     /** When values are submitted. */
     public enum Pattern {
@@ -41,6 +42,7 @@ public record WorkloadOptions(
                 pattern,
                 switch (mix) {
                     case DUELS, LEFTOVERS, REJOINS -> random.logBetween(5_000_000, 50_000_000);
+                    case ERASURES -> random.logBetween(50_000_000, 300_000_000);
                     case SESSIONS, STREAMS -> random.logBetween(20_000_000, 200_000_000);
                     default -> random.logBetween(few ? 150_000_000 : 40_000_000, 2_000_000_000)
                             * (pattern == Pattern.BURSTS ? 8 : 1);
@@ -51,11 +53,12 @@ public record WorkloadOptions(
                 random.chance(0.5) ? Long.MAX_VALUE : random.logBetween(20_000_000, 5_000_000_000L),
                 random.chance(0.4) ? random.pick(0.1, 0.5, 0.9) : 0,
                 readNanosMean(random.fork("reads"), mix),
-                usesStreams(random.fork("uses streams"), mix) ? streams(random.fork("streams"), cluster) : 0);
+                usesStreams(random.fork("uses streams"), mix) ? streams(random.fork("streams"), cluster) : 0,
+                mix == Mix.ERASURES ? random.fork("erasures").logBetween(300_000_000, 4_000_000_000L) : 0);
     }
 
     private static boolean usesStreams(SeededRandom random, Mix mix) {
-        return mix == Mix.STREAMS
+        return mix.isAboutStreams()
                 || (mix == Mix.BROAD || mix == Mix.OPERATIONS || mix == Mix.TIGHT) && random.chance(0.6);
     }
 

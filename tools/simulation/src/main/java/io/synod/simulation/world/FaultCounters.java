@@ -43,6 +43,7 @@ public final class FaultCounters {
     public long handOvers;
     public long upgrades;
     public long mistakes;
+    public final ErasureCounters erasures = new ErasureCounters();
 
     /** All of them together. */
     public long total() {
@@ -93,6 +94,7 @@ public final class FaultCounters {
         handOvers += other.handOvers;
         upgrades += other.upgrades;
         mistakes += other.mistakes;
+        erasures.add(other.erasures);
     }
 
     @Override
@@ -109,6 +111,7 @@ public final class FaultCounters {
                 + " changes of members, " + recoveries + " recoveries (" + restores + " from a backup, "
                 + repeatedRestores + " from the same again, " + otherFounders + " with other members; " + survivors
                 + " survivors), "
-                + handOvers + " hand-overs, " + upgrades + " upgrades, " + mistakes + " mistakes of operators";
+                + handOvers + " hand-overs, " + upgrades + " upgrades, " + mistakes + " mistakes of operators"
+                + (erasures.passes == 0 ? "" : "; " + erasures);
     }
 }
