@@ -42,6 +42,8 @@ final class ProposerChoice {
     private int current;
     private int leader = NO_LEADER;
     private Ballot leaderBallot = Ballot.NONE;
+    /** The log that {@link #leaderBallot} belongs to. */
+    private LogId leaderLog = LogId.UNKNOWN;
     private long answeredNanos;
     private long moves;
     /** The value of {@link #moves} just after the last move to a newly elected leader. */
@@ -201,14 +203,17 @@ final class ProposerChoice {
     /** Handles a beacon, in which an acceptor says which leader it heard last and how long ago. */
     void onBeacon(AcceptorBeacon beacon, long nowNanos) {
         Ballot ballot = beacon.leader();
+        // The ballots of a new log begin again, so they may be lower than the last ballot of the former log.
+        boolean isOfNewLog = beacon.logId().equals(logId) && !logId.equals(leaderLog);
         if (beacon.leaderSilentMicros() < 0
                 || beacon.leaderSilentMicros() > leaderTimeoutNanos / 1_000
                 || !isProposer(ballot.proposerId())
-                || !ballot.isAbove(leaderBallot)) {
+                || !ballot.isAbove(isOfNewLog ? Ballot.NONE : leaderBallot)) {
             return;
         }
         boolean first = leaderBallot.equals(Ballot.NONE);
         leaderBallot = ballot;
+        leaderLog = beacon.logId();
         leader = ballot.proposerId();
         // Switch to a newly elected leader even if the client is avoiding it: it was silent before its election, and
         // may answer now. Call moveTo even if the client already sends to the new leader. The call triggers a resend,

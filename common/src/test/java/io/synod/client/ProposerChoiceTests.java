@@ -2,7 +2,11 @@ package io.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.LogId;
+import io.synod.protocol.StorageId;
+import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.role.ScriptedLink;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +64,24 @@ class ProposerChoiceTests {
             choice.onHint(1, 0, now);
             assertThat(choice.current()).isZero();
         }
+    }
+
+    @Test
+    void theLeaderOfANewLogIsChosenAlthoughItsBallotIsLower() {
+        ProposerChoice choice = atTheLeader();
+        choice.useLog(new LogId(1));
+        choice.onBeacon(beacon(new LogId(1), new Ballot(9, 0, 1)), 0);
+
+        choice.useLog(new LogId(2));
+        choice.onBeacon(beacon(new LogId(2), new Ballot(2, 2, 1)), SECOND);
+        choice.onBeacon(beacon(new LogId(2), new Ballot(1, 1, 1)), SECOND);
+
+        assertThat(choice.current()).isEqualTo(2);
+    }
+
+    private static AcceptorBeacon beacon(LogId log, Ballot leader) {
+        return new AcceptorBeacon(new StorageId(1, 1), log, AcceptorBeacon.Status.VOTING, leader, leader, 0, 0, 0, 0, 0,
+                false);
     }
 
     @Test
