@@ -89,6 +89,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
     private final TrafficCheck traffic;
     private final LivenessCheck liveness;
     private final BoundsCheck bounds;
+    private final ErasureOperator erasures;
     private final CompletionCheck completion;
     private final History history = new History();
     private final LogsOfHistory logsOfHistory = new LogsOfHistory(history);
@@ -157,9 +158,10 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, mistakes, faults);
         this.recoveries = new Recoveries(events, random.fork("recoveries"), options, this, hangs, faults);
         this.handOvers = new HandOvers(events, random.fork("hand-overs"), options, this, faults, trace);
+        this.erasures =
+                new ErasureOperator(events, random.fork("erasures"), options.load().erasureNanosMean(), this, checks);
         this.completion = new CompletionCheck(this, acceptorStores, checks, faults.erasures);
-        listeners.addAll(List.of(handOvers, hangs, recoveries, survivors, completion,
-                new ErasureOperator(events, random.fork("erasures"), options.load().erasureNanosMean(), this, checks),
+        listeners.addAll(List.of(handOvers, hangs, recoveries, survivors, completion, erasures,
                 new AcceptorPurges(events, random.fork("purges"), this, acceptorStores)));
     }
 
@@ -292,7 +294,7 @@ final class Cluster implements MembersOperator.Machines, HostObserver, Host.Envi
         List<Role> watched = new ArrayList<>();
         for (Role role : roles.all()) {
             watched.add(new WatchedRole(role, name, roleFactory.trims(),
-                    checker.newTimeCheck(name, this::trueMillis), checker, learnerStores));
+                    checker.newTimeCheck(name, this::trueMillis), checker, learnerStores, erasures::loses));
         }
         trace.record(host + " starts life " + start);
         listeners.forEach(listener -> listener.hostStarting(host, roles.client(), roles.learner()));

@@ -7,6 +7,8 @@ import io.synod.model.ErasureCall;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.message.Message;
+import io.synod.protocol.message.Submit;
 import io.synod.protocol.stream.Place;
 import io.synod.role.Output;
 import io.synod.simulation.call.Position;
@@ -18,6 +20,7 @@ import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +42,10 @@ final class ErasureOperator implements ClusterListener {
     /** By the number of the request. */
     private final List<ErasureCall> calls = new ArrayList<>();
     private final Set<LogEntry.Erasure> asked = new HashSet<>();
+    private final double lostShare;
+    /** The copies that have waited for their turn, the newest last. */
+    private final ArrayDeque<ErasedForms.Copy> waited = new ArrayDeque<>();
+    private boolean isHealed;
     private boolean isResting;
 
     /** @param nanosMean the mean time between two erasures, or bursts of them; 0 if there are none */
@@ -48,6 +55,7 @@ final class ErasureOperator implements ClusterListener {
         this.nanosMean = nanosMean;
         this.cluster = cluster;
         this.checks = checks;
+        this.lostShare = nanosMean == 0 ? 0 : random.pick(0.0, 0.1, 0.3);
     }
 
     @Override
@@ -62,6 +70,19 @@ final class ErasureOperator implements ClusterListener {
                 }
             });
         }
+    }
+
+    /**
+     * Returns whether a proposer loses a message, as when a link gives up. Later values of the session then wait for
+     * their turn in the log. The network's faults alone seldom cause that, and erasures have most to do for it.
+     */
+    boolean loses(Message message) {
+        return message instanceof Submit && !isHealed && random.chance(lostShare);
+    }
+
+    @Override
+    public void heal() {
+        isHealed = true;
     }
 
     @Override
@@ -94,8 +115,11 @@ final class ErasureOperator implements ClusterListener {
         return Math.max(1, instance + 1 - random.logBetween(1, BEHIND_INSTANCES_MAX));
     }
 
-    /** Prefers the streams of the newest batches, whose values may still wait, or be sent again. */
+    /** Prefers the streams of values that have waited, and of the newest batches, whose values may be sent again. */
     private String someStream() {
+        if (!waited.isEmpty() && random.nextBoolean()) {
+            return waited.removeLast().streams().getFirst();
+        }
         DecidedLog log = cluster.checker().log().decided();
         for (long instance = Math.min(log.watermark(), before(log.watermark())); instance >= 1; instance--) {
             List<ErasedForms.Copy> copies = ErasedForms.copiesIn(log.decided(instance));
@@ -118,6 +142,8 @@ final class ErasureOperator implements ClusterListener {
             }
         } else if (output instanceof Delivered delivered && Cluster.isLearner(host)
                 && !cluster.checker().isLeftBehind(host.id())) {
+            delivered.runs().stream().filter(run -> nanosMean > 0 && run.body().offsetIn(delivered.batch()) < 0)
+                    .forEach(run -> waited.addAll(ErasedForms.copiesIn(run)));
             for (LogEntry.Erasure erasure : LogEntry.Erasure.allIn(delivered.batch())) {
                 checks.that(asked.contains(erasure) && cluster.checker().levelAt(delivered.instance()) >= Levels.BOUND,
                         "E1", "instance %d has %s, which nobody has asked for or its level lacks",

@@ -27,6 +27,7 @@ import io.synod.simulation.check.ProposalCheck;
 import io.synod.simulation.check.ReadCheck;
 import io.synod.simulation.check.TimeCheck;
 import io.synod.simulation.check.TrimCheck;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +44,15 @@ final class WatchedRole implements Role {
     private final ProposalCheck proposals;
     private final ReadCheck reads;
     private final TimeCheck times;
+    private final Predicate<Message> loses;
 
-    /** @param trims what an acceptor goes by when it trims */
+    /**
+     * @param trims what an acceptor goes by when it trims
+     * @param loses says whether a message gets lost before it reaches the role
+     */
     WatchedRole(Role role, NodeId self, TrimCheck.Limits trims, TimeCheck times, ClusterChecker checker,
-            LearnerStores learnerStores) {
+            LearnerStores learnerStores, Predicate<Message> loses) {
+        this.loses = loses;
         this.role = role;
         this.self = self;
         this.checker = checker;
@@ -96,6 +102,9 @@ final class WatchedRole implements Role {
 
     @Override
     public void onMessage(Sender from, Message message, long nowNanos, Effects effects) {
+        if (loses.test(message)) {
+            return;
+        }
         if (from.node().equals(self)) {
             checker.sent(self, self, message);
         }
