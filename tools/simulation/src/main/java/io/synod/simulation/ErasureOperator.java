@@ -36,6 +36,8 @@ final class ErasureOperator implements ClusterListener {
 
     private final EventQueue events;
     private final SeededRandom random;
+    /** Draws the erasures that end right before or right after the last value of their stream. */
+    private final SeededRandom edges;
     private final long nanosMean;
     private final Cluster cluster;
     private final Checks checks;
@@ -52,6 +54,7 @@ final class ErasureOperator implements ClusterListener {
     ErasureOperator(EventQueue events, SeededRandom random, long nanosMean, Cluster cluster, Checks checks) {
         this.events = events;
         this.random = random;
+        this.edges = random.fork("edges");
         this.nanosMean = nanosMean;
         this.cluster = cluster;
         this.checks = checks;
@@ -102,6 +105,10 @@ final class ErasureOperator implements ClusterListener {
                 String stream = someStream();
                 Place before = random.nextBoolean() ? new Place(learner.delivered() + 1, 0)
                         : new Place(before(learner.delivered()), random.between(0, INDEX_MAX));
+                Place end = cluster.checker().log().streams().endOf(stream);
+                if (edges.nextBoolean() && !end.isNowhere() && end.instance() <= learner.delivered()) {
+                    before = new Place(end.instance(), end.index() + edges.between(0, 1));
+                }
                 LogEntry.Erasure erasure = new LogEntry.Erasure(Bytes.ofUtf8(stream), before);
                 asked.add(erasure);
                 calls.add(cluster.history().erase("an operator at " + service.host(), stream,

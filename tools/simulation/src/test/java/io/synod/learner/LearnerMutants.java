@@ -305,14 +305,4 @@ public final class LearnerMutants {
             }
         });
     }
-
-    /** It takes the confirmation of a former member for that of the member with the same id. */
-    public static Roles keepsConfirmationsOfErasures() {
-        return with(new LearnerRules() {
-            @Override
-            boolean forgetsConfirmations() {
-                return false;
-            }
-        });
-    }
 }

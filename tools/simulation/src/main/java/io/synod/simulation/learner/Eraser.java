@@ -24,6 +24,9 @@ final class Eraser {
 
     private static final long STEP_NANOS_MIN = 100_000;
     private static final long STEP_NANOS_MAX = 300_000_000;
+    /** Some purges end only after those of the acceptors, which begin seconds after an erasure. */
+    private static final double SLOW_PURGES = 0.1;
+    private static final long SLOW_PURGE_NANOS_MAX = 8_000_000_000L;
     private static final int STEP_INSTANCES_MIN = 20;
     private static final int STEP_INSTANCES_MAX = 2_000;
 
@@ -34,6 +37,7 @@ final class Eraser {
     private final StoredCheckpoints checkpoints;
     private final Life life;
     private final SeededRandom random;
+    private final SeededRandom purges;
     /** The batches of the unfinished erasures, by instance. */
     private final NavigableMap<Long, Bytes> notes;
     private boolean isPassing;
@@ -48,6 +52,7 @@ final class Eraser {
         this.checkpoints = checkpoints;
         this.life = life;
         this.random = random;
+        this.purges = random.fork("purges");
         this.notes = new TreeMap<>(store.unfinishedErasures());
     }
 
@@ -173,7 +178,8 @@ final class Eraser {
 
         private void rewriteCheckpoints() {
             checkpoints.eraseBuffered();
-            then(this::purge);
+            life.after(purges.chance(SLOW_PURGES) ? purges.between(0, SLOW_PURGE_NANOS_MAX) : 0,
+                    () -> then(this::purge));
         }
 
         private void purge() {
