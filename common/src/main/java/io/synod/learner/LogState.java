@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state that results from the decided log up to a position: the session table, the idempotency keys, the last
- * position of each stream, the consumers, the last change of each replicated object, the last erasure, the protocol level and the rolling
- * hash. The state depends only on the log. So it can be snapshotted, given to a peer, and rebuilt from a snapshot and
- * the log after it. Not thread-safe.
+ * position of each stream, the consumers, the last change of each replicated object, the last erasure, the protocol
+ * level and the rolling hash. The state depends only on the log. So it can be snapshotted, given to a peer, and rebuilt
+ * from a snapshot and the log after it. Not thread-safe.
  */
 public final class LogState {
 

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes a {@link LogState} in big-endian order. The format depends on the log. Format 3, which earlier versions can
  * read, is written until the log announces a protocol level above 2. Format 4 adds the level, and is written from then
- * on. Format 5 adds the streams, and is written once the log contains an append. Format 6 adds the replicated objects and the last erasure,
- * and is written from protocol level 4 on. Format 2 can be read but is never written. It lacks the field "buffered
- * since instance". In the following layout, each field's size in bytes is given in parentheses:
+ * on. Format 5 adds the streams, and is written once the log contains an append. Format 6 adds the replicated objects
+ * and the last erasure, and is written from protocol level 4 on. Format 2 can be read but is never written. It lacks
+ * the field "buffered since instance". In the following layout, each field's size in bytes is given in parentheses:
  *
  * <pre>
  *   format number (4)

@@ -148,7 +148,8 @@ public final class EraseCommand implements Callable<Integer> {
             // The erasure is in the log, so the status must not say that nothing was done.
             throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.UNKNOWN,
                     "it is not known whether the erasure at instance " + begun.instance() + " is complete: "
-                            + shown(String.valueOf(e.getMessage())), e);
+                            + shown(String.valueOf(e.getMessage())),
+                    e);
         }
     }
 

@@ -96,7 +96,8 @@ class ErasureCallsTests {
     @Test
     void aWaitOutlastsALearnersRestartAndTellsEachChangeOnce() throws InterruptedException {
         List<ErasureState> news = new ArrayList<>();
-        ErasureCalls calls = at(learner(missing("learner 2"), new IOException("down"), missing("learner 2"), missing()));
+        ErasureCalls calls =
+                at(learner(missing("learner 2"), new IOException("down"), missing("learner 2"), missing()));
 
         assertThat(calls.await(missing("acceptor 2", "learner 2"), Duration.ofSeconds(30), news::add).isComplete())
                 .isTrue();

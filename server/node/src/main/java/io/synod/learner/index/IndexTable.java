@@ -253,7 +253,8 @@ final class IndexTable implements AutoCloseable {
         batch.put(PROGRESS,
                 ByteBuffer.allocate(7 * Long.BYTES).putLong(progress.log.value()).putLong(progress.first)
                         .putLong(progress.end.instance)
-                        .putLong(progress.end.values).putLong(progress.end.bytes).putLong(progress.entries).putLong(progress.copiesFrom).array());
+                        .putLong(progress.end.values).putLong(progress.end.bytes).putLong(progress.entries)
+                        .putLong(progress.copiesFrom).array());
         db.write(writing, batch);
         batch.clear();
     }

@@ -135,7 +135,8 @@ public final class StreamIndex implements AutoCloseable {
         while (!closed && !isDamaged) {
             LogId present = log.logId();
             if (stored == null && present.isKnown() && log.last() > 0) {
-                stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0, log.first());
+                stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0,
+                        log.first());
             }
             if (stored != null && present.isKnown()
                     && (!stored.log().equals(present) || stored.end().instance() < log.first()

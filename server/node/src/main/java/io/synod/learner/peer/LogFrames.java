@@ -52,7 +52,8 @@ final class LogFrames {
         long named = in.readLong();
         long check = in.readLong();
         int length = in.readInt();
-        if (named != instance || length < 0 || length > ProtocolLimits.MESSAGE_BYTES_MAX + RewrittenBatch.HEAD_BYTES_MAX) {
+        if (named != instance || length < 0
+                || length > ProtocolLimits.MESSAGE_BYTES_MAX + RewrittenBatch.HEAD_BYTES_MAX) {
             throw new IOException("a frame of instance " + named + " and " + length + " bytes came where instance "
                     + instance + " was due");
         }

@@ -247,7 +247,8 @@ public final class PeerServer {
     private @Nullable LearnerSnapshot find(long instance) throws IOException {
         CheckpointStore stored = checkpoints.store();
         Checkpoint checkpoint = stored == null ? null : stored.atOrBelow(instance);
-        if (stored != null && checkpoint != null && checkpoint.instance() == instance && !store.snapshots().contains(instance)) {
+        if (stored != null && checkpoint != null && checkpoint.instance() == instance
+                && !store.snapshots().contains(instance)) {
             return stored.state(checkpoint);
         }
         try {

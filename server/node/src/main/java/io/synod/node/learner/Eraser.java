@@ -62,7 +62,7 @@ final class Eraser implements AutoCloseable {
 
     // Only the eraser's thread uses the following fields.
 
-    /** The snapshots that are known to have no value of any stream, as nearly all have none. They are not read again. */
+    /** The snapshots that are known to have no value of any stream. They are not read again. */
     private final Set<Long> withoutValues = new HashSet<>();
 
     /** The instance of the last erasure that a pass of this process has finished. */

@@ -117,8 +117,8 @@ public final class ReferenceSessions {
         EntryReader reader = new EntryReader(batch, Levels.OLDEST);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             switch (entry) {
-                case LogEntry.LevelMark _, LogEntry.Timestamp _, LogEntry.Members _, LogEntry.OtherSessions _,
-                        LogEntry.Erasure _ -> {}
+                case LogEntry.LevelMark _, LogEntry.Timestamp _, LogEntry.Members _, LogEntry.OtherSessions _ -> {}
+                case LogEntry.Erasure _ -> {}
                 case LogEntry.Genesis genesis -> {
                     if (instance == 1 && reader.ordinal() == 0) {
                         limits = genesis.limits();

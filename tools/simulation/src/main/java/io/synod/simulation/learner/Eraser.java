@@ -150,8 +150,8 @@ final class Eraser {
         }
 
         private void rewriteInstances() {
-            for (long left = random.logBetween(STEP_INSTANCES_MIN, STEP_INSTANCES_MAX); left > 0 && next >= log.first();
-                    left--) {
+            for (long left = random.logBetween(STEP_INSTANCES_MIN, STEP_INSTANCES_MAX); left > 0
+                    && next >= log.first(); left--) {
                 Delivered stored = Objects.requireNonNull(log.unmasked(next--));
                 Delivered rewritten = pass.visit(stored);
                 if (rewritten != null) {
