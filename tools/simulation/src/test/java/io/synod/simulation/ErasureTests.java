@@ -1,0 +1,73 @@
+package io.synod.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.acceptor.AcceptorMutants;
+import io.synod.erasure.ErasureMutants;
+import io.synod.learner.LearnerMutants;
+import io.synod.simulation.learner.EraserStep;
+import io.synod.simulation.option.Mix;
+import io.synod.simulation.option.Options;
+import io.synod.simulation.world.ErasureCounters;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Random erasures keep the rules E1 to E6, and each mutant of those rules is caught. */
+class ErasureTests {
+
+    private static final int SEEDS = Seeds.shareOf(300);
+    private static final int MUTANT_SEEDS_MAX = 100;
+
+    @Test
+    void nothingGoesWrongWhereStreamsAreErased() {
+        Totals totals = new SeedRunner(Mix.ERASURES, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false)
+                .run(1, SEEDS, result -> {});
+
+        System.out.println(totals.describe());
+        assertThat(totals.failures()).isEmpty();
+        ErasureCounters done = totals.faults().erasures;
+        assertThat(List.of(done.completed, done.resumed, done.skipped, done.buffered, done.keyed, done.snapshots,
+                done.checkpoints, done.replayed)).as("%s", done).doesNotContain(0L);
+    }
+
+    static Stream<Arguments> mutants() {
+        return Stream.of(
+                Arguments.of("erases one value too many", 8, "S8: ", ErasureMutants.erasesOneValueTooMany()),
+                Arguments.of("erases whole instances only", 28, "E2: ", ErasureMutants.erasesWholeInstancesOnly()),
+                Arguments.of("looks at the first stream only", 8, "E2: ", ErasureMutants.looksAtTheFirstStreamOnly()),
+                Arguments.of("keeps undelivered copies", 28, "E3: ", ErasureMutants.keepsUndeliveredCopies()),
+                Arguments.of("erases what a replay needs", 28, "S8: ", ErasureMutants.erasesWhatAReplayNeeds()),
+                Arguments.of("drops the head", 28, "S7: ", ErasureMutants.dropsTheHead()),
+                Arguments.of("loses a digest", 28, "E4: ", ErasureMutants.losesADigest()),
+                Arguments.of("has no mask", 28, "E2: ", ErasureMutants.without(EraserStep.MASK)),
+                Arguments.of("loses its notes in a crash", 22, "E[23]: ", ErasureMutants.without(EraserStep.NOTE)),
+                Arguments.of("leaves snapshots", 28, "E3: .* snapshot", ErasureMutants.without(EraserStep.SNAPSHOTS)),
+                Arguments.of("leaves checkpoints", 12, "E3: .* a checkpoint",
+                        ErasureMutants.without(EraserStep.CHECKPOINTS)),
+                Arguments.of("purges nothing", 28, "E3: .* a dead", ErasureMutants.without(EraserStep.PURGE)),
+                Arguments.of("confirms at delivery", 18, "E3: ", LearnerMutants.confirmsErasuresAtDelivery()),
+                Arguments.of("waits for no learner", 28, "E3: ", LearnerMutants.awaitsErasuresAtAcceptorsOnly()),
+                Arguments.of("confirms at the trim", 28, "E5: ", AcceptorMutants.confirmsErasuresAtTheTrim()),
+                Arguments.of("never purges", 28, "L1: .* E5: ", AcceptorMutants.neverPurges()));
+    }
+
+    /** @param first the seed to begin with; a seed that catches the mutant keeps this test short */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutants")
+    void aMutantIsCaught(String name, int first, String failure, Roles mutant) {
+        Optional<String> caught = IntStream.range(first, first + MUTANT_SEEDS_MAX)
+                .mapToObj(seed -> Simulation.run(Options.draw(seed, Mix.ERASURES), mutant, null, false).failure())
+                .filter(Objects::nonNull).map(found -> String.valueOf(found.getMessage()))
+                .filter(Pattern.compile(failure).asPredicate()).findFirst();
+
+        assertThat(caught).as("%s is caught with '%s'", name, failure).isPresent();
+    }
+}
