@@ -27,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
                 LatencyBenchmark.class, OptionsBenchmark.class,
                 ConnectionsBenchmark.class, LibraryBenchmark.class, EmbeddedBenchmark.class, SnapshotsBenchmark.class,
-                StreamsBenchmark.class,
+                StreamsBenchmark.class, ErasureBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class,

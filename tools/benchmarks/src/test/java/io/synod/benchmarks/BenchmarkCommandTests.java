@@ -30,6 +30,7 @@ class BenchmarkCommandTests {
             library 0                                 | TURNS
             limits 1 --memory                         | write 'memory' after TURNS
             subscribers --kinds xml                   | xml
+            erasure --millions 0                      | --millions
             store-recovery 100 3 4                    | '4'
             """)
     void wrongArgumentsAreRefusedBeforeAnythingStarts(String arguments, String cause) {
