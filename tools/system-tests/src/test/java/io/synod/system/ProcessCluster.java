@@ -243,6 +243,12 @@ final class ProcessCluster implements AutoCloseable {
                 .POST(BodyPublishers.ofString(value)).build());
     }
 
+    /** Submits the JSON of an append under an idempotency key. */
+    Http.Answer append(String service, String key, String json) {
+        return Http.call(http, request(service, "/api/appends").header("Idempotency-Key", key)
+                .header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)).build());
+    }
+
     Http.Answer put(String service, String path, String text) {
         return Http.call(http, request(service, path).header("Content-Type", "application/octet-stream")
                 .PUT(BodyPublishers.ofString(text)).build());

@@ -24,6 +24,7 @@ class ReleasedDataIT {
 
     private static final int FIXTURE_PORT_OFFSET = 5_300;
     private static final int PORT_OFFSET_OF_030 = 6_000;
+    private static final int PORT_OFFSET_OF_040 = 6_500;
 
     @TempDir
     private Path directory;
@@ -87,6 +88,25 @@ class ReleasedDataIT {
             for (String learner : List.of("learner-0", "learner-1")) {
                 ErasedLogs.requireBeginning(cluster, learner, ErasedLogs.without("ship-1", stored));
             }
+            assertThat(cluster.exceptionsLogged()).isEmpty();
+        }
+    }
+
+    /** The replica had finished the erasure of "user-1", and was killed during the erasure of "user-2". */
+    @Test
+    void anErasedLogOfVersion040ContinuesAndItsLastErasureIsFinished() throws IOException, InterruptedException {
+        unpack("erased-0.4.0.tar.xz");
+        Synod synod = new Synod(directory);
+        assertThat(Traces.of("Bob lives", synod.data().resolve("store/replica-0-learner"))).isNotEmpty();
+        try (ProcessCluster cluster = ProcessCluster.resume(synod, PORT_OFFSET_OF_040)) {
+            synod.run("erase", "--wait").requireOk();
+            assertThat(Traces.of("Bob lives", synod.data())).isEmpty();
+            assertThat(synod.run("tail", "--from", "earliest", "--format", "json").requireOk().out())
+                    .isEqualTo(new String(resource("erased-0.4.0.jsonl"), StandardCharsets.UTF_8));
+            assertThat(cluster.get("replica-0", "/api/checkpoints/latest").text()).isEqualTo("two orders");
+            assertThat(cluster.append("replica-0", "signup-1",
+                    "{\"values\":[{\"value\":\"Ada signed up\",\"streams\":[\"user-1\"]}]}").requireStatus(201).text())
+                    .startsWith("{\"instance\":5,");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
     }
