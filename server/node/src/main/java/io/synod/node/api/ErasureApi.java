@@ -37,7 +37,8 @@ final class ErasureApi {
             .describedAs("From protocol level 4 on. Answered when this learner has delivered the erasure. From then on"
                     + " its readers get neither bytes nor headers of those values, through any of their streams."
                     + " The members then remove them from their files. An erasure cannot be undone, and repeating it"
-                    + " is harmless. A body with any other member is refused. synod erase uses this call.")
+                    + " with the same upTo is harmless. A body with any other member is refused. synod erase uses this"
+                    + " call.")
             .curl("curl -H 'Content-Type: application/json' -d '{\"stream\":\"user-17\"}' {learner}/api/erasures")
             .parameter(text(BODY, "stream", "The name of one stream").required())
             .parameter(text(BODY, "upTo",
@@ -65,7 +66,7 @@ final class ErasureApi {
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .problem(504, "Nobody knows: it may be decided",
                     "this learner has not delivered the erasure: no leader had it decided within 10 s. It may be"
-                            + " decided, or may yet be; repeating the call is harmless.",
+                            + " decided, or may yet be; repeating the call with the same upTo is harmless.",
                     UNKNOWN)
             .handledBy(served -> request -> erase(new StreamErasures(served.learner()), request));
 

@@ -25,8 +25,8 @@ class LearnerOutputsTests {
         log.takesOver(new Continuation(FORMER, 18));
         log.nameLog(FORMER);
         LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
-                mock(TrimRequests.class), mock(ReadPoints.class), mock(CatchUpClient.class), null,
-                mock(Logger.class));
+                mock(TrimRequests.class), mock(ErasureCalls.class), mock(ReadPoints.class), mock(CatchUpClient.class),
+                null, mock(Logger.class));
 
         outputs.accept(new ReadPoint(1, RESTORED, 18));
 
