@@ -62,8 +62,9 @@ final class ErasureBenchmark extends TestbedBenchmark {
                 .property("paxos.learner.retention.bytes", "unlimited").start()) {
             Log<byte[]> log = member.log(Codec.BYTES);
             fill(log);
-            System.out.println("| erasure | the learner's store, MB | its sorted files | MB written | ms until complete |"
-                    + "\n|---|---|---|---|---|");
+            System.out
+                    .println("| erasure | the learner's store, MB | its sorted files | MB written | ms until complete |"
+                            + "\n|---|---|---|---|---|");
             for (String stream : ERASED) {
                 requireValues(log, stream, ERASED_VALUES);
                 long writtenBefore = writtenOnceQuiet();
