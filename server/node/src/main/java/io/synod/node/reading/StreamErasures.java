@@ -129,7 +129,7 @@ public final class StreamErasures {
                     .overloaded("too many erasures wait at this learner. Nothing is erased; try again later.");
             case UNKNOWN -> throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
                     "this learner has not delivered the erasure: " + whyUndelivered()
-                            + ". It may be decided, or may yet be; repeating the call is harmless.");
+                            + ". It may be decided, or may yet be; repeating the call with the same upTo is harmless.");
         };
     }
 
