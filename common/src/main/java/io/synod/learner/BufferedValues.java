@@ -54,7 +54,7 @@ public final class BufferedValues {
 
     private static Session.@Nullable Buffered erase(Session.Buffered piece, Predicate<LabeledCopy> erases) {
         LogEntry.Values block = piece.values();
-        ValueKey key = piece.key();
+        EntryKey key = piece.key();
         List<LabeledCopy> copies = LabeledCopy.allIn(block, key != null).stream().filter(erases).toList();
         if (copies.isEmpty()) {
             return null;
@@ -65,7 +65,7 @@ public final class BufferedValues {
                 new LogEntry.Values(block.session(), block.firstNumber(), block.count(), Bytes.wrap(body)),
                 key == null || key.original() != null
                         ? key
-                        : new ValueKey(key.digest(), RewrittenBatch.digestsOfKeyed(block)));
+                        : new EntryKey(key.digest(), RewrittenBatch.digestsOfKeyed(block)));
     }
 
     /**
@@ -79,7 +79,7 @@ public final class BufferedValues {
     }
 
     private static boolean hasErased(Session.Buffered piece) {
-        ValueKey key = piece.key();
+        EntryKey key = piece.key();
         if (key != null) {
             return key.original() != null;
         }

@@ -34,7 +34,7 @@ final class ClientSessions implements OpenSessions.Turns {
     private static final int OPENINGS_DIVISOR = 8;
 
     /** Marks a value as one with a key. The client has no use for the digest of the key. */
-    private static final ValueKey SOME_KEY = new ValueKey(Digest.NONE, null);
+    private static final EntryKey SOME_KEY = new EntryKey(Digest.NONE, null);
 
     private final SessionLimits floor;
     private final LearnerRules rules;
@@ -200,7 +200,7 @@ final class ClientSessions implements OpenSessions.Turns {
      * @param leftOutBytes how many bytes of the block are missing because only its envelope was received; 0 for a whole
      *     block
      */
-    private void values(LogEntry.Values values, @Nullable ValueKey key, int leftOutBytes) {
+    private void values(LogEntry.Values values, @Nullable EntryKey key, int leftOutBytes) {
         sessionsCost += bufferedCostMax(1, values.body().length() + leftOutBytes);
         OwnSession session = use(values.session());
         if (session == null) {
@@ -237,7 +237,7 @@ final class ClientSessions implements OpenSessions.Turns {
     }
 
     @Override
-    public void deliver(LogEntry.Values values, @Nullable ValueKey key) {
+    public void deliver(LogEntry.Values values, @Nullable EntryKey key) {
         if (key != null) {
             // The value may be a duplicate, or an append of several values.
             index = Run.INDEX_UNKNOWN;

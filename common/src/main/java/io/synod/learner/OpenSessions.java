@@ -31,7 +31,7 @@ final class OpenSessions<S extends Session> {
          *
          * @param key the key of a single value; null if the values have no key
          */
-        void deliver(LogEntry.Values values, @Nullable ValueKey key);
+        void deliver(LogEntry.Values values, @Nullable EntryKey key);
 
         /** Called after values were buffered, because lower numbers are missing. This call may end any session. */
         void buffered(LogEntry.Values values);
@@ -193,7 +193,7 @@ final class OpenSessions<S extends Session> {
     }
 
     /** Delivers, buffers or drops a well-formed block of a session's values. A block with a key has one value. */
-    void take(S session, LogEntry.Values values, @Nullable ValueKey key) {
+    void take(S session, LogEntry.Values values, @Nullable EntryKey key) {
         long next = session.next;
         long firstNew = rules.firstNew(next);
         if (values.endNumber() <= firstNew) {
@@ -210,7 +210,7 @@ final class OpenSessions<S extends Session> {
     }
 
     /** Buffers those values of a block that lie inside the session's window and are not buffered already. */
-    private void buffer(S session, LogEntry.Values values, @Nullable ValueKey key) {
+    private void buffer(S session, LogEntry.Values values, @Nullable EntryKey key) {
         long end = Math.min(values.endNumber(), session.next + session.window);
         long number = values.firstNumber();
         if (end < values.endNumber()) {
@@ -232,7 +232,7 @@ final class OpenSessions<S extends Session> {
         }
     }
 
-    private void bufferFree(S session, LogEntry.Values values, @Nullable ValueKey key) {
+    private void bufferFree(S session, LogEntry.Values values, @Nullable EntryKey key) {
         if (session.bufferedBytes() + values.body().length() > SessionLimits.BUFFERED_BYTES_MAX) {
             counters.refused += values.count();
             return;

@@ -19,7 +19,7 @@ sealed class Session permits OwnSession {
      * @param values a part of a block, copied so that it does not keep the batch's whole array in memory
      * @param key the idempotency key of a single value; null if there is no key
      */
-    record Buffered(LogEntry.Values values, @Nullable ValueKey key) {}
+    record Buffered(LogEntry.Values values, @Nullable EntryKey key) {}
 
     final SessionId id;
     final long nonceHigh;

@@ -158,7 +158,7 @@ final class SessionTable implements OpenSessions.Turns {
                     }
                 }
                 case LogEntry.Values values -> values(values, null);
-                case LogEntry.KeyedValue keyed -> values(keyed.value(), new ValueKey(keys.named(keyed.key(), instance),
+                case LogEntry.KeyedValue keyed -> values(keyed.value(), new EntryKey(keys.named(keyed.key(), instance),
                         originals.isEmpty() ? null : originals.get(reader.ordinal())));
             }
         }
@@ -183,7 +183,7 @@ final class SessionTable implements OpenSessions.Turns {
         sessions.opened(session);
     }
 
-    private void values(LogEntry.Values values, @Nullable ValueKey key) {
+    private void values(LogEntry.Values values, @Nullable EntryKey key) {
         Session session = sessions.use(values.session());
         if (session == null) {
             counters().refused += values.count();
@@ -205,7 +205,7 @@ final class SessionTable implements OpenSessions.Turns {
     }
 
     @Override
-    public void deliver(LogEntry.Values values, @Nullable ValueKey key) {
+    public void deliver(LogEntry.Values values, @Nullable EntryKey key) {
         AtomicAppend append = appendIn(values, key);
         if (append != null && key != null) {
             judge(append, values, key);
@@ -234,7 +234,7 @@ final class SessionTable implements OpenSessions.Turns {
      * Decodes an append from a value that has a key. Returns null if the value is not an append. The result is always
      * null below protocol level 3.
      */
-    private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable ValueKey key) {
+    private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable EntryKey key) {
         return key == null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
     }
 
@@ -242,7 +242,7 @@ final class SessionTable implements OpenSessions.Turns {
      * Decides whether an append succeeds, and applies it if so (rules T1 to T4). This method is called when the append
      * is next in its session's order. All values of the append share one number in the session.
      */
-    private void judge(AtomicAppend append, LogEntry.Values single, ValueKey key) {
+    private void judge(AtomicAppend append, LogEntry.Values single, EntryKey key) {
         if (streams == null) {
             // The new table knows nothing of earlier values, so its floor is the position just before this append.
             streams = new StreamTable(new Place(instance, index - 1), limits, rules);

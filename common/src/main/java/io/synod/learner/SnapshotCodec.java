@@ -119,7 +119,7 @@ final class SnapshotCodec {
     }
 
     static int length(Session.Buffered buffered) {
-        ValueKey key = buffered.key();
+        EntryKey key = buffered.key();
         int digests = key == null ? 0 : key.original() == null ? 1 : 3;
         return BUFFERED_BYTES + digests * DIGEST_BYTES + buffered.values().body().length();
     }
@@ -161,7 +161,7 @@ final class SnapshotCodec {
     static void write(Session.Buffered buffered, ByteBuffer out) {
         LogEntry.Values values = buffered.values();
         out.putLong(values.firstNumber()).putInt(values.count()).putInt(values.body().length());
-        ValueKey key = buffered.key();
+        EntryKey key = buffered.key();
         ValueDigests original = key == null ? null : key.original();
         out.put(key == null ? NO_KEY : original == null ? PLAIN_KEY : KEY_OF_ERASED);
         if (key != null) {
@@ -311,9 +311,9 @@ final class SnapshotCodec {
             int count = in.getInt();
             int length = count(in, 1, SessionLimits.BUFFERED_BYTES_MAX);
             byte kind = in.get();
-            ValueKey key = kind == NO_KEY
+            EntryKey key = kind == NO_KEY
                     ? null
-                    : new ValueKey(digest(in), kind == KEY_OF_ERASED ? new ValueDigests(digest(in), digest(in)) : null);
+                    : new EntryKey(digest(in), kind == KEY_OF_ERASED ? new ValueDigests(digest(in), digest(in)) : null);
             session.buffer(new Session.Buffered(
                     new LogEntry.Values(id, firstNumber, count, Bytes.read(in, length)), key));
         }

@@ -10,4 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param digest the digest of the key
  * @param original the digests that the value had before it was erased (rule E4); null if it is not erased
  */
-record ValueKey(Digest digest, @Nullable ValueDigests original) {}
+record EntryKey(Digest digest, @Nullable ValueDigests original) {}
