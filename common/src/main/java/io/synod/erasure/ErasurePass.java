@@ -8,8 +8,8 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LabeledCopy;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.role.Deterministic;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,10 +36,10 @@ public final class ErasurePass {
     }
 
     private final Erasures erasures;
-    private final Set<Needed> needed = new HashSet<>();
+    private final Set<Needed> needed = new LinkedHashSet<>();
 
     /** For each session, the first and the end number of each piece that waits at the horizon. */
-    private final Map<SessionId, TreeMap<Long, Long>> waiting = new HashMap<>();
+    private final Map<SessionId, TreeMap<Long, Long>> waiting = new LinkedHashMap<>();
 
     private long visited;
 

@@ -10,7 +10,7 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Place;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,8 +93,8 @@ public final class Erasures {
     Delivered rewrite(Delivered delivered, Consumer<LabeledCopy> staysBuffered,
             @Nullable Predicate<LabeledCopy> erasesOther) {
         Bytes batch = delivered.batch();
-        Set<Integer> erasedAt = new HashSet<>();
-        Set<Integer> keptAt = new HashSet<>();
+        Set<Integer> erasedAt = new LinkedHashSet<>();
+        Set<Integer> keptAt = new LinkedHashSet<>();
         List<Run> runs = new ArrayList<>();
         for (Run run : delivered.runs()) {
             byte @Nullable [] body = null;

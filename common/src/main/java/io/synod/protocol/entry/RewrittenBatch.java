@@ -6,6 +6,7 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.stream.ValueDigests;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -59,7 +60,7 @@ public final class RewrittenBatch {
     public static Map<Integer, ValueDigests> digestsOf(Bytes batch) {
         int head = headLength(batch);
         if (head == 0) {
-            return Map.of();
+            return Collections.emptyNavigableMap();
         }
         Map<Integer, ValueDigests> digests = new TreeMap<>();
         for (ByteBuffer in = batch.slice(DIGESTS_AT, head - DIGESTS_AT).buffer(); in.hasRemaining();) {
