@@ -42,13 +42,13 @@ public final class Main {
 
         Append append = new Append().addValuesItem(new NewValue().value("cancelled").addStreamsItem(STREAM))
                 .addIfItem(new Condition().stream(STREAM).unchangedSince(page.getNext()));
-        print("appended", synod.append(append, null).getInstance() > instance);
-        Problem problem = problemOf(() -> synod.append(append, null));
+        print("appended", synod.append(append, null, null).getInstance() > instance);
+        Problem problem = problemOf(() -> synod.append(append, null, null));
         print("conflict", problem.getType() == ProblemType.CONFLICT, problem.getConflicts().getFirst().getStream());
 
         Append move = new Append().addMovesItem(new Move().consumer("billing").from(null).to(page.getNext()));
-        synod.append(move, null);
-        Conflict moved = problemOf(() -> synod.append(move, null)).getConflicts().getFirst();
+        synod.append(move, null, null);
+        Conflict moved = problemOf(() -> synod.append(move, null, null)).getConflicts().getFirst();
         print("conflict", moved.getConsumer(), moved.getActual().equals(page.getNext()));
         print("consumer", synod.listConsumers().getConsumers().getFirst().getName());
 
