@@ -99,7 +99,8 @@ class BadConfigurationIT {
         }
         assertThat(assertRefused(start(Map.of(), "acceptor", property), "paxos.acceptor.data-directory"))
                 .contains("which holds the store of acceptor 0 of cluster 'local-")
-                .endsWith("this is acceptor 0 of cluster 'synod': set another directory");
+                .contains("this is acceptor 0 of cluster 'synod': set another directory. If the store has always been"
+                        + " this node's, " + store, "identity.properties is damaged");
     }
 
     private static String assertRefused(Ended ended, String property) {
