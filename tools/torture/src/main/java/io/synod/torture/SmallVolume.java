@@ -18,6 +18,7 @@ public final class SmallVolume implements AutoCloseable {
 
     private static final int COMMAND_SECONDS_MAX = 30;
     private static final long BROKEN_BYTES = 1 << 20;
+    private static final String NO_ROOM = "No space left on device";
 
     private final Path directory;
     private final Path image;
@@ -64,10 +65,10 @@ public final class SmallVolume implements AutoCloseable {
     public static void format(Path image, long bytes) {
         try {
             Files.createDirectories(Objects.requireNonNull(image.toAbsolutePath().getParent()));
-            resize(image, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        resize(image, bytes);
         run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
     }
 
@@ -97,22 +98,37 @@ public final class SmallVolume implements AutoCloseable {
         run("sync", "-f", directory.toString());
     }
 
-    private static void resize(Path image, long bytes) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
+    private static void resize(Path path, long bytes) {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             file.setLength(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** Takes all room but some, until {@link #free}. */
-    public synchronized void fill(long bytesLeft) {
-        requireMounted();
+    public void fill(long bytesLeft) {
         try {
-            long bytes = Files.getFileStore(directory).getUsableSpace() - bytesLeft;
-            if (bytes > 0) {
-                run("fallocate", "-l", String.valueOf(bytes), ballast().toString());
-            }
+            fill(Files.getFileStore(directory).getUsableSpace(), bytesLeft);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** @param bytesFree the room as it was measured. The users of the volume may have taken any part of it since */
+    synchronized void fill(long bytesFree, long bytesLeft) {
+        requireMounted();
+        if (bytesFree <= bytesLeft) {
+            return;
+        }
+        try {
+            run("fallocate", "-l", String.valueOf(bytesFree - bytesLeft), ballast().toString());
+        } catch (UncheckedIOException e) {
+            if (!String.valueOf(e.getMessage()).contains(NO_ROOM)) {
+                throw e;
+            }
+            // An allocation that runs out of room keeps what it has got, which is all the room that there was.
+            resize(ballast(), Math.max(0, ballast().toFile().length() - bytesLeft));
         }
     }
 
@@ -156,13 +172,9 @@ public final class SmallVolume implements AutoCloseable {
      * is synced. For good.
      */
     public void breakDisk() {
-        try {
-            String device = output("losetup", "-n", "-O", "NAME", "-j", image.toString()).strip();
-            resize(image, BROKEN_BYTES);
-            run("losetup", "-c", device);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String device = output("losetup", "-n", "-O", "NAME", "-j", image.toString()).strip();
+        resize(image, BROKEN_BYTES);
+        run("losetup", "-c", device);
     }
 
     @Override
@@ -183,7 +195,10 @@ public final class SmallVolume implements AutoCloseable {
 
     private static String output(String... command) {
         try {
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+            // The text of an error is read, so it must not be translated.
+            builder.environment().put("LC_ALL", "C");
+            Process process = builder.start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(COMMAND_SECONDS_MAX, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 process.destroyForcibly();
