@@ -68,6 +68,8 @@ final class VoteWindow {
     private long decidedMax;
     private long bytes;
     private long batchMax;
+    /** No instance above this one has a batch in the window. */
+    private long keptMax;
     private long takenChecksum;
     private boolean tookEnvelopes;
     private String breach = "";
@@ -86,6 +88,7 @@ final class VoteWindow {
         next = first;
         decidedMax = first - 1;
         batchMax = first - 1;
+        keptMax = first - 1;
         bytes = 0;
         Arrays.fill(ring, null);
     }
@@ -218,6 +221,14 @@ final class VoteWindow {
             return true;
         }
         int replaced = slot.batch == null ? 0 : slot.batch.length();
+        // Batches of later instances give way. If they stayed, a learner with a long gap would drop all but the first
+        // batch of each answer to its requests.
+        while (bytes - replaced + batch.length() > bytesMax && keptMax > slot.instance) {
+            Slot later = find(keptMax--);
+            if (later != null) {
+                dropBatch(later);
+            }
+        }
         // The batch of the next instance is kept even above the byte limit, because otherwise delivery would stall for
         // good.
         if (slot.instance != next && bytes - replaced + batch.length() > bytesMax) {
@@ -228,16 +239,23 @@ final class VoteWindow {
         slot.batchBallot = ballot;
         slot.batchChecksum = checksum;
         slot.envelopes = envelopes;
+        keptMax = Math.max(keptMax, slot.instance);
         return true;
+    }
+
+    private void dropBatch(Slot slot) {
+        if (slot.batch != null) {
+            bytes -= slot.batch.length();
+            slot.batch = null;
+            slot.batchBallot = null;
+        }
     }
 
     /** Drops the batches that lack the bytes of their values (envelopes), so that they are requested again. */
     void dropEnvelopes() {
         for (Slot slot : ring) {
-            if (slot != null && slot.batch != null && slot.envelopes) {
-                bytes -= slot.batch.length();
-                slot.batch = null;
-                slot.batchBallot = null;
+            if (slot != null && slot.envelopes) {
+                dropBatch(slot);
             }
         }
     }
@@ -344,9 +362,8 @@ final class VoteWindow {
         if (slot != null && slot.decided != null && !rules.isWhatWasDecided(checksum, slot.decidedChecksum)) {
             return false;
         }
-        if (slot != null && slot.batch != null) {
-            bytes -= slot.batch.length();
-            slot.batch = null;
+        if (slot != null) {
+            dropBatch(slot);
         }
         next++;
         decidedMax = Math.max(decidedMax, next - 1);

@@ -304,6 +304,33 @@ class RepairTests {
         assertThat(small.deliveredInstances()).containsExactly(1L, 2L, 3L);
     }
 
+    /** Otherwise each answer to a request would bring one instance, however many it has. */
+    @Test
+    void batchesFarAheadMakeRoomForTheBatchesOfAGap() {
+        Bytes large = Batches.of("y".repeat(600));
+        long room = 10L * large.length();
+        LearnerHarness small = new LearnerHarness(LearnerHarness.settings(3, 1).withWindow(64, room))
+                .start()
+                .register(0);
+        for (long instance = 21; instance <= 30; instance++) {
+            small.decide(instance, large);
+        }
+        for (long instance = 1; instance <= 6; instance++) {
+            small.decide(instance, large);
+        }
+        assertThat(small.learner().view(small.now).windowBytes()).isEqualTo(room);
+        small.round();
+        assertThat(small.learner().delivered()).isEqualTo(6);
+
+        for (long instance = 7; instance <= 20; instance++) {
+            small.decide(instance, large).round();
+        }
+        assertThat(small.learner().delivered()).as("the nearest of the batches ahead have stayed").isEqualTo(24);
+        small.forget();
+        small.pass(30 * MILLIS);
+        assertThat(small.sent(ResendRequest.class)).contains(new ResendRequest(25, 30, true));
+    }
+
     @Test
     void whatLiesBeyondTheWindowIsDroppedAndAskedForLater() {
         LearnerHarness small = new LearnerHarness(LearnerHarness.settings(3, 1).withWindow(8, 1_000))
