@@ -1,8 +1,9 @@
 package io.synod;
 
 /**
- * Thrown when no answer came before the deadline. The value may be in the log, or may still get there. If you appended
- * the value under an idempotency key, it is safe to append it again under the same key.
+ * Thrown when no answer came before the deadline, or when this process has fallen so far behind the log that it has
+ * missed the answer. The value may be in the log, or may still get there. If you appended the value under an
+ * idempotency key, it is safe to append it again under the same key.
  */
 public final class UnknownOutcomeException extends SynodException {
 

@@ -1,0 +1,35 @@
+package io.synod.internal.append;
+
+import io.synod.learner.LearnerStopped;
+import io.synod.role.Output;
+import io.synod.runtime.OutputSink;
+import java.util.function.Consumer;
+
+/**
+ * Warns when a client has fallen behind the acceptors' trim point. Its outstanding values then have unknown outcomes
+ * long before their deadline, in a cluster that is healthy, and nothing else would name the cause.
+ */
+public final class LagWarning implements OutputSink {
+
+    private static final System.Logger logger = System.getLogger(LagWarning.class.getName());
+
+    private final Consumer<String> warnings;
+
+    /** Creates a sink that writes its warnings to the system's logger. */
+    public LagWarning() {
+        this(text -> logger.log(System.Logger.Level.WARNING, text));
+    }
+
+    LagWarning(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
+    @Override
+    public void accept(Output output) {
+        if (output instanceof LearnerStopped stopped && stopped.reason() == LearnerStopped.Reason.BELOW_TRIM) {
+            warnings.accept("This process has fallen behind the log: " + stopped.detail() + ". It continues at the end"
+                    + " of the log, and the outcomes of its outstanding values are unknown. If this happens often, give"
+                    + " the process more processor time, or raise paxos.learner.trim-every-bytes at the learners");
+        }
+    }
+}
