@@ -34,7 +34,8 @@ class SmallHeapTests {
 
         public static void main(String[] arguments) throws Exception {
             List<byte[]> own = IntStream.range(0, 2_048).mapToObj(_ -> new byte[VALUE_BYTES]).toList();
-            try (Synod synod = EmbeddedSynod.member(0, arguments[0]).directory(Path.of(arguments[1])).start()) {
+            try (Synod synod =
+                    withRareTrims(EmbeddedSynod.member(0, arguments[0])).directory(Path.of(arguments[1])).start()) {
                 Replicated<Counter> counter = Counter.at(synod);
                 counter.call().add(0);
                 Log<byte[]> log = synod.log(Codec.BYTES);
@@ -57,12 +58,20 @@ class SmallHeapTests {
         }
     }
 
+    /**
+     * On a busy machine the application falls tens of megabytes behind the log. With the usual trims the outcomes of
+     * its values would then be unknown, whatever its heap is.
+     */
+    private static EmbeddedSynod.Builder withRareTrims(EmbeddedSynod.Builder member) {
+        return member.property("paxos.learner.trim-every-bytes", "400MB");
+    }
+
     /** With so little direct memory, the member keeps most of its newest instances on the heap too. */
     @Test
     void aMemberRunsUnderLoadInTheHalfOfASmallHeapThatItsApplicationLeaves(@TempDir Path directory) throws Exception {
         try (Members members = new Members(directory, 3)) {
-            members.start(1, node -> node);
-            members.start(2, node -> node);
+            members.start(1, SmallHeapTests::withRareTrims);
+            members.start(2, SmallHeapTests::withRareTrims);
             Path output = directory.resolve("output");
             Process application = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-Xmx256m", "-XX:MaxDirectMemorySize=32m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError",
