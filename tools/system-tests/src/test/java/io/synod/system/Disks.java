@@ -68,6 +68,11 @@ final class Disks implements AutoCloseable {
         mounted.forEach(SmallVolume::writeBack);
     }
 
+    /** Writes the page cache out while nobody writes, so that no file on a disk has a hole. */
+    void writeBackOneMoment() {
+        mounted.forEach(SmallVolume::writeBackOneMoment);
+    }
+
     /** Lets whoever writes to a disk wait until the power is cut. */
     void stall(Path mountPoint) {
         mounted.get(mountPoints.indexOf(mountPoint)).freeze();

@@ -156,10 +156,16 @@ final class PowerCuts {
             case LOAD, LEARNERS_BEHIND -> {
                 load.addRegister();
                 load.awaitProgress(50);
-                for (int id = 0; moment == Moment.LEARNERS_BEHIND && id < PoweredCluster.REPLICAS; id++) {
-                    disks.stall(cluster.learnerDirectory(id));
+                if (moment == Moment.LEARNERS_BEHIND) {
+                    for (int id = 0; id < PoweredCluster.REPLICAS; id++) {
+                        disks.stall(cluster.learnerDirectory(id));
+                    }
+                    // An acceptor that never syncs would notice a hole in its log, and refuse to start. Without a hole
+                    // it loses votes unnoticed, which is the fault that this moment is to show.
+                    disks.writeBackOneMoment();
+                } else {
+                    disks.writeBack();
                 }
-                disks.writeBack();
                 load.awaitProgress(20 + random.nextInt(300));
             }
             case CHECKPOINT -> {

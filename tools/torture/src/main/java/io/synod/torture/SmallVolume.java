@@ -98,6 +98,17 @@ public final class SmallVolume implements AutoCloseable {
         run("sync", "-f", directory.toString());
     }
 
+    /**
+     * Writes out the state of one moment. While others write, {@link #writeBack} may leave a hole in a file: it writes
+     * a page before that page is full, and later pages too.
+     */
+    public synchronized void writeBackOneMoment() {
+        if (!frozen) {
+            freeze();
+            thaw();
+        }
+    }
+
     private static void resize(Path path, long bytes) {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             file.setLength(bytes);
