@@ -220,27 +220,35 @@ final class VoteWindow {
         if (slot.batchBallot != null && !ballot.isAbove(slot.batchBallot)) {
             return true;
         }
-        int replaced = slot.batch == null ? 0 : slot.batch.length();
-        // Batches of later instances give way. If they stayed, a learner with a long gap would drop all but the first
-        // batch of each answer to its requests.
-        while (bytes - replaced + batch.length() > bytesMax && keptMax > slot.instance) {
-            Slot later = find(keptMax--);
-            if (later != null) {
-                dropBatch(later);
-            }
-        }
+        int added = batch.length() - (slot.batch == null ? 0 : slot.batch.length());
         // The batch of the next instance is kept even above the byte limit, because otherwise delivery would stall for
         // good.
-        if (slot.instance != next && bytes - replaced + batch.length() > bytesMax) {
+        if (slot.instance != next && (batch.length() > bytesMax || !makeRoom(added, slot.instance))) {
             return false;
         }
-        bytes += batch.length() - replaced;
+        bytes += added;
         slot.batch = batch;
         slot.batchBallot = ballot;
         slot.batchChecksum = checksum;
         slot.envelopes = envelopes;
         keptMax = Math.max(keptMax, slot.instance);
         return true;
+    }
+
+    /**
+     * Drops batches after an instance, the latest first, until so many bytes fit. If those batches stayed, a learner
+     * with a long gap would drop all but the first batch of each answer to its requests.
+     *
+     * @return whether the bytes fit now
+     */
+    private boolean makeRoom(int added, long instance) {
+        while (bytes + added > bytesMax && keptMax > instance) {
+            Slot later = find(keptMax--);
+            if (later != null) {
+                dropBatch(later);
+            }
+        }
+        return bytes + added <= bytesMax;
     }
 
     private void dropBatch(Slot slot) {

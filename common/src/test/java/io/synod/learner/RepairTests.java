@@ -332,6 +332,19 @@ class RepairTests {
     }
 
     @Test
+    void neitherTheNextBatchNorOneThatCanNeverFitDisplacesALaterOne() {
+        Bytes large = Batches.of("y".repeat(600));
+        Bytes tooLarge = Batches.of("z".repeat(2_000));
+        LearnerHarness small = new LearnerHarness(LearnerHarness.settings(3, 1).withWindow(64, 1_000))
+                .start()
+                .register(0);
+        small.decide(3, large).decide(2, tooLarge).decide(1, large).round();
+        small.decide(2, tooLarge).round();
+
+        assertThat(small.deliveredInstances()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
     void whatLiesBeyondTheWindowIsDroppedAndAskedForLater() {
         LearnerHarness small = new LearnerHarness(LearnerHarness.settings(3, 1).withWindow(8, 1_000))
                 .start()
