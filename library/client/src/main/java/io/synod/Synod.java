@@ -6,7 +6,6 @@ import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.CallbackWatch;
 import io.synod.internal.append.Callbacks;
-import io.synod.internal.append.LagWarning;
 import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.Learners;
 import io.synod.internal.read.LocalLog;
@@ -141,7 +140,6 @@ public final class Synod implements AutoCloseable {
             Appender appender = Appender.start(attachment.nodes(),
                     attachment.settings().get().withLocates(forApplication), learners::streamCalls, callbacks,
                     forApplication);
-            appender.node().addOutputs(new LagWarning());
             callbackWatch.start();
             learners.follow(appender.node().node()::memberships);
             LocalLog log = LocalLog.of(appender.client(), appender.node(), learners);

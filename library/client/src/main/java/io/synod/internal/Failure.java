@@ -91,8 +91,8 @@ public sealed class Failure extends RuntimeException {
             case ValueOutcome.Refused refused -> new Refused(refused.reason(), explain(refused));
             case ValueOutcome.NodeFailed(String why) -> new OutcomeUnknown(why + "; the value may be in the log");
             case ValueOutcome.Unknown unknown ->
-                    new OutcomeUnknown("nobody answered in time; the value may be in the log (session "
-                            + unknown.session() + ", number " + unknown.number() + ")");
+                    new OutcomeUnknown("the answer was missed, or did not come in time; the value may be in the log"
+                            + " (session " + unknown.session() + ", number " + unknown.number() + ")");
         };
     }
 

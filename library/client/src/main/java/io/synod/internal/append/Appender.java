@@ -71,6 +71,7 @@ public final class Appender implements AutoCloseable {
         this.callbacks = callbacks;
         this.deadlineNanos = settings.deadlineNanos();
         this.outcomes = forApplication ? this::callBack : Runnable::run;
+        node.addOutputs(new LagWarning());
         node.addOutputs(output -> {
             if (output instanceof ClientOutput.SessionOpened) {
                 hasOpenedSession = true;

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
  * Warns when a client has fallen behind the acceptors' trim point. Its outstanding values then have unknown outcomes
  * long before their deadline, in a cluster that is healthy, and nothing else would name the cause.
  */
-public final class LagWarning implements OutputSink {
+final class LagWarning implements OutputSink {
 
     private static final System.Logger logger = System.getLogger(LagWarning.class.getName());
 
     private final Consumer<String> warnings;
 
     /** Creates a sink that writes its warnings to the system's logger. */
-    public LagWarning() {
+    LagWarning() {
         this(text -> logger.log(System.Logger.Level.WARNING, text));
     }
 
@@ -29,7 +29,8 @@ public final class LagWarning implements OutputSink {
         if (output instanceof LearnerStopped stopped && stopped.reason() == LearnerStopped.Reason.BELOW_TRIM) {
             warnings.accept("This process has fallen behind the log: " + stopped.detail() + ". It continues at the end"
                     + " of the log, and the outcomes of its outstanding values are unknown. If this happens often, give"
-                    + " the process more processor time, or raise paxos.learner.trim-every-bytes at the learners");
+                    + " the process more processor time, or make trims rarer at all learners"
+                    + " (paxos.learner.trim-every, paxos.learner.trim-every-bytes)");
         }
     }
 }
