@@ -29,6 +29,8 @@ public final class LogStream<T> {
      * Reads all retained values of the streams. The result includes every value that any process appended before this
      * call.
      *
+     * @throws LogGoneException if retention has dropped values during this call, before the call had read them. Another
+     *     call begins at the values that are retained then
      * @throws SynodException if no learner answers, or the thread is interrupted
      */
     public History<T> read() {

@@ -270,13 +270,22 @@ final class PowerCutLoad implements AutoCloseable {
 
     private void read(String caller, Log<String> through, String stream) {
         Read read = history.read(caller, Selection.of(stream));
-        io.synod.History<String> found = through.stream(stream).read();
+        io.synod.History<String> found = readWhole(through, stream);
         wasCut |= !found.isComplete();
         read.from(found.next().log(), found.isComplete() ? Place.FIRST
                 : placeOf(found.entries().isEmpty() ? found.next() : found.entries().getFirst().position()));
         found.entries().forEach(entry -> read.returned(placeOf(entry.position()), entry.value()));
         read.reached(placeOf(found.next()));
         read.endedLinearizable();
+    }
+
+    /** A learner that has just started may cut its log between two pages of a read. It does not cut twice so soon. */
+    private static io.synod.History<String> readWhole(Log<String> through, String stream) {
+        try {
+            return through.stream(stream).read();
+        } catch (LogGoneException _) {
+            return through.stream(stream).read();
+        }
     }
 
     /** Returns whether a reader has found that retention has dropped the beginning of the log. */
