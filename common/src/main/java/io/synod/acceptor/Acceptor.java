@@ -57,12 +57,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class Acceptor implements Role {
 
-    /**
-     * The byte limit for the answer to a resend request, if that answer travels over a link. A link paces its
-     * datagrams, so the answer may be larger than the receiver's socket buffer.
-     */
-    private static final int PACED_REPLY_BYTES = 1 << 20;
-
     private final AcceptorSettings settings;
     private final AcceptorRules rules;
     private final RandomGenerator random;
@@ -533,7 +527,7 @@ public class Acceptor implements Role {
         ResendRequest served = hasLinks() ? request
                 : new ResendRequest(request.first(), request.last(), request.values());
         // On a slow line, a long answer would hold up the accepts that the learner's replica gets over the same link.
-        int bytesMax = Math.min(Math.max(settings.replyBytesMax(), hasLinks() ? PACED_REPLY_BYTES : 0),
+        int bytesMax = Math.min(Math.max(settings.replyBytesMax(), hasLinks() ? ResendRequest.LINK_ANSWER_BYTES : 0),
                 links.to(from.node()).backlogBytes());
         accepted.resend(from.node(), served, settings.resendInstancesMax(), bytesMax, effects);
     }

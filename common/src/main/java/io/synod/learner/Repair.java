@@ -24,6 +24,8 @@ final class Repair {
     private static final int RANGES_MAX = 32;
     private static final int ATTEMPTS_UNTIL_REPROPOSE = 6;
     private static final int ATTEMPTS_MANY = 32;
+    /** The batches of a full answer have at least so many bytes. The headers of its messages take the rest. */
+    private static final long FULL_ANSWER_BYTES = ResendRequest.LINK_ANSWER_BYTES / 16 * 15;
 
     private final LearnerSettings settings;
     private final VoteWindow window;
@@ -55,6 +57,9 @@ final class Repair {
     private long askedFirst;
     private long askedLast;
     private long askedNanos;
+    private long takenBytesWhenAsked;
+    /** Whether an answer in the present gap was full, which shows that the line is fast. */
+    private boolean hadFullAnswer;
     /**
      * The highest instance that this learner knew to be decided when it sent its last request. The learner asks for
      * missing instances up to this one without the usual wait.
@@ -119,6 +124,7 @@ final class Repair {
         if (overdue != 0 && next > overdue) {
             effects.output(new LearnerNotice.GapRepaired(gapFirst, overdue, nowNanos - gapSinceNanos));
             overdue = 0;
+            hadFullAnswer = false;
         }
         long known = known();
         if (head != next && blocked) {
@@ -132,7 +138,11 @@ final class Repair {
         if (!blocked || head != next) {
             newHead(next, nowNanos);
         }
-        if (overLinks && nowNanos >= dueNanos) {
+        if (isAnswerUsedUp()) {
+            // The acceptor has sent all that one answer holds, so waiting would bring nothing more.
+            hadFullAnswer = true;
+            dueNanos = nowNanos;
+        } else if (overLinks && nowNanos >= dueNanos) {
             boolean wasAsked = overdue != 0 && next <= askedLast;
             dueNanos = coming.untilNanos(links, wasAsked ? askedNanos : headSinceNanos, wasAsked, nowNanos);
         }
@@ -146,6 +156,12 @@ final class Repair {
                 askedLast = last;
             }
         }
+    }
+
+    /** Bytes count as an answer only below a later batch. Otherwise a source that lags may have sent them unasked. */
+    private boolean isAnswerUsedUp() {
+        return overLinks && overdue != 0 && head <= askedLast && window.batchMax() > head
+                && window.takenBytes() - takenBytesWhenAsked >= FULL_ANSWER_BYTES;
     }
 
     private void newHead(long next, long nowNanos) {
@@ -217,6 +233,7 @@ final class Repair {
      */
     private void ask(long first, long last, long nowNanos, Effects effects) {
         askedNanos = nowNanos;
+        takenBytesWhenAsked = window.takenBytes();
         int ranges = 0;
         long instance = first;
         while (instance <= last && ranges < RANGES_MAX) {
@@ -254,11 +271,12 @@ final class Repair {
 
     /**
      * Returns the acceptor to ask for batches: first the acceptor that normally sends them, then the others in turn. An
-     * acceptor that is silent or has trimmed the instance is chosen only if no other acceptor is left.
+     * acceptor that is silent or has trimmed the instance is chosen only if no other acceptor is left. If the usual
+     * acceptor has missed the instance, its turn may come last.
      */
     private int sourceOf(long instance, long nowNanos) {
         int count = settings.layout().acceptors();
-        int turn = acceptors.source() + attempts;
+        int turn = acceptors.source() + attempts + (skipsSource(instance) ? 1 : 0);
         for (int step = 0; step < count; step++) {
             int candidate = (turn + step) % count;
             if (acceptors.speaks(candidate, nowNanos) && acceptors.trimPoint(candidate) < instance) {
@@ -266,6 +284,15 @@ final class Repair {
             }
         }
         return settings.layout().acceptorIds().contains(turn % count) ? turn % count : acceptors.source();
+    }
+
+    /**
+     * A link keeps the order, so a source that has sent a later batch, but no vote, has probably missed the Accept. On
+     * a slow line the source is asked first all the same, because that pause leaves the line to the leader's Accepts.
+     */
+    private boolean skipsSource(long instance) {
+        return hadFullAnswer && window.isDecided(instance) && window.batchMax() > instance
+                && (window.voters(instance) & (1 << acceptors.source())) == 0;
     }
 
     /**

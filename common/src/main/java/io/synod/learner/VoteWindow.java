@@ -70,6 +70,7 @@ final class VoteWindow {
     private long batchMax;
     /** No instance above this one has a batch in the window. */
     private long keptMax;
+    private long takenBytes;
     private long takenChecksum;
     private boolean tookEnvelopes;
     private String breach = "";
@@ -353,6 +354,7 @@ final class VoteWindow {
         }
         bytes -= batch.length();
         slot.batch = null;
+        takenBytes += batch.length();
         takenChecksum = slot.batchChecksum;
         tookEnvelopes = slot.envelopes;
         next++;
@@ -376,6 +378,11 @@ final class VoteWindow {
         next++;
         decidedMax = Math.max(decidedMax, next - 1);
         return true;
+    }
+
+    /** How many bytes of batches were taken in all. */
+    long takenBytes() {
+        return takenBytes;
     }
 
     /** The checksum of the batch taken last. */

@@ -14,12 +14,14 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.Repropose;
 import io.synod.protocol.message.ResendRequest;
 import io.synod.protocol.message.Trimmed;
+import io.synod.role.ScriptedLink;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RepairTests {
 
     private static final Bytes VALUE = Batches.of("x");
+    private static final Bytes QUARTER_ANSWER = Batches.of("y".repeat(ResendRequest.LINK_ANSWER_BYTES / 4));
 
     private final LearnerHarness harness = LearnerHarness.registered();
 
@@ -151,6 +153,52 @@ class RepairTests {
         }
         assertThat(asked).isLessThan(60);
         assertThat(harness.learner().view(harness.now).counters().droppedVotes()).isZero();
+    }
+
+    @Test
+    void afterAFullAnswerTheRestIsAskedForAtOnceAndNotFromASourceThatLacksIt() {
+        int source = withTwelveVotedByOthersThanTheSource();
+        int other = (source + 1) % 3;
+        harness.value(source, 13, 1, QUARTER_ANSWER).round();
+        while (harness.sentToAcceptor(other, ResendRequest.class).isEmpty()) {
+            assertThat(harness.pass(MILLIS).now).isLessThan(60_000 * MILLIS);
+        }
+
+        for (long first = 1; first <= 5; first += 4) {
+            harness.forget();
+            for (long instance = first; instance < first + 4; instance++) {
+                assertThat(harness.sent(ResendRequest.class)).as("while the answer arrives").isEmpty();
+                harness.value(other, instance, 1, QUARTER_ANSWER).round();
+            }
+            assertThat(harness.sent(ResendRequest.class)).containsExactly(new ResendRequest(first + 4, 12, true))
+                    .isEqualTo(harness.sentToAcceptor(other, ResendRequest.class));
+        }
+    }
+
+    @Test
+    void theBatchesOfASourceThatLagsAreNotTakenForAnAnswer() {
+        int source = withTwelveVotedByOthersThanTheSource();
+        while (harness.sent(ResendRequest.class).isEmpty()) {
+            assertThat(harness.pass(MILLIS).now).isLessThan(60_000 * MILLIS);
+        }
+        harness.forget();
+
+        for (long instance = 1; instance <= 8; instance++) {
+            harness.value(source, instance, 1, QUARTER_ANSWER).round();
+        }
+        assertThat(harness.sent(ResendRequest.class)).isEmpty();
+    }
+
+    /** Returns the source. */
+    private int withTwelveVotedByOthersThanTheSource() {
+        harness.learner().useLinks(ScriptedLink.links(unused -> new ScriptedLink()));
+        int source = harness.learner().view(harness.now).valueSource();
+        for (long instance = 1; instance <= 12; instance++) {
+            harness.vote((source + 1) % 3, instance, 1, QUARTER_ANSWER);
+            harness.vote((source + 2) % 3, instance, 1, QUARTER_ANSWER);
+        }
+        harness.forget();
+        return source;
     }
 
     @Test

@@ -12,6 +12,12 @@ package io.synod.protocol.message;
  */
 public record ResendRequest(long first, long last, boolean values, boolean envelopes) implements AcceptorMessage {
 
+    /**
+     * An answer that travels over a link ends with the message that reaches this many bytes. A link paces its
+     * datagrams, so the answer may be larger than the receiver's socket buffer.
+     */
+    public static final int LINK_ANSWER_BYTES = 1 << 20;
+
     /** Creates a request for votes only or for whole batches, without envelopes. */
     public ResendRequest(long first, long last, boolean values) {
         this(first, last, values, false);
