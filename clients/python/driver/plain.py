@@ -48,7 +48,7 @@ def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
                 log.list_streams(request["prefix"], after=request["after"], limit=request["limit"])
             ), None
         case "erase":
-            return lambda: wire.erasure_json(log.erase(request["stream"], wire.up_to_of(request))), None
+            return lambda: wire.erasure_json(log.erase(request["stream"], *wire.up_to_of(request))), None
         case "erasure":
             return lambda: wire.erasure_json(log.erasure(synod.Position.parse(request["position"]))), None
         case "awaitErasure":

@@ -47,8 +47,8 @@ def start_of(request: Request) -> synod.Position | None:
     return None if request["from"] is None else synod.Position.parse(request["from"])
 
 
-def up_to_of(request: Request) -> synod.Position | None:
-    return None if request["upTo"] is None else synod.Position.parse(request["upTo"])
+def up_to_of(request: Request) -> list[synod.Position]:
+    return [] if request["upTo"] is None else [synod.Position.parse(request["upTo"])]
 
 
 def values_of(append: Request) -> list[synod.Value[Any]]:

@@ -42,7 +42,7 @@ async def make(request: Request) -> object:
                 await log.list_streams(request["prefix"], after=request["after"], limit=request["limit"])
             )
         case "erase":
-            return wire.erasure_json(await log.erase(request["stream"], wire.up_to_of(request)))
+            return wire.erasure_json(await log.erase(request["stream"], *wire.up_to_of(request)))
         case "erasure":
             return wire.erasure_json(await log.erasure(synod.Position.parse(request["position"])))
         case "awaitErasure":

@@ -62,6 +62,20 @@ def test_an_erasure_without_an_answer_has_an_unknown_outcome_and_a_wrong_one_is_
             log.erase("s", cast(Any, "5:0"))
 
 
+@pytest.mark.parametrize("bound", [None, ""])
+def test_a_bound_without_a_value_erases_nothing(log: synod.Log[int], url: str, bound: str | None) -> None:
+    async def under_asyncio() -> None:
+        async with synod.aio.connect(url) as other:
+            await other.erase("s", up_to=cast(Any, bound))
+
+    log.append(1, streams=["s"])
+    with pytest.raises(synod.InvalidRequestError, match="up_to is"):
+        log.erase("s", cast(Any, bound))
+    with pytest.raises(synod.InvalidRequestError, match="up_to is"):
+        asyncio.run(under_asyncio())
+    assert log.stream("s").read().values == [1]
+
+
 def test_an_erasure_is_awaited_until_no_member_is_missing_but_not_through_a_restore(
     log: synod.Log[int], stored: MockLog, url: str
 ) -> None:

@@ -77,7 +77,8 @@ async function make(request: Request, signal: AbortSignal): Promise<unknown> {
     case 'list':
       return log.listStreams({ prefix: request.prefix, after: request.after ?? undefined, limit: request.limit });
     case 'erase':
-      return log.erase(request.stream, request.upTo === null ? undefined : Position.parse(request.upTo));
+      if (request.upTo === null) return log.erase(request.stream);
+      return log.erase(request.stream, Position.parse(request.upTo));
     case 'erasure':
       return log.erasure(Position.parse(request.position));
     case 'awaitErasure':

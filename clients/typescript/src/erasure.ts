@@ -43,11 +43,14 @@ const LAST_INDEX = 999_999_999;
 const POLL_MILLIS = 250;
 
 export async function erase(
-  cluster: Cluster, stream: string, upTo: Position | undefined, options: ErasureOptions,
+  cluster: Cluster, stream: string, upTo: Position | null | undefined, options: ErasureOptions,
 ): Promise<NewErasure> {
   requireKnown(options, ['signal']);
   if (!isText(stream) || stream === '' || stream.endsWith('*')) {
     throw new InvalidRequestError('an erasure needs the whole name of a stream, and no prefix');
+  }
+  if (upTo === null) {
+    throw new InvalidRequestError('upTo has no value; give a Position, or leave it out to erase the whole stream');
   }
   if (upTo !== undefined) requirePosition(upTo, 'upTo');
   const limits = { deadline: cluster.deadline(), signal: options.signal };

@@ -112,12 +112,14 @@ export class Log<T> {
    * Erases the values of a stream for good, in all their streams. It needs an operator's token, and resolves once the
    * erasure is in the log. The members remove the bytes afterwards; see {@link awaitErasure}.
    *
-   * @param upTo the last value to erase. The default is all that was acknowledged to any client before the call
+   * @param upTo the last value to erase. The default is all that was acknowledged to any client before the call.
+   *   Null is refused. So is `undefined`, unless it only holds the place before the options
    * @throws UnknownOutcomeError if the erasure may be in the log. Repeating it with the same `upTo` does no harm
    * @throws AuthError, InvalidRequestError, OtherLogError, UnavailableError
    */
   erase(stream: string, upTo?: Position, options: ErasureOptions = {}): Promise<NewErasure> {
-    return erase(this.#cluster, stream, upTo, options);
+    // A variable without a value must not erase the whole stream.
+    return erase(this.#cluster, stream, arguments.length === 2 ? upTo ?? null : upTo, options);
   }
 
   /**

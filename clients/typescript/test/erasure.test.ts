@@ -70,3 +70,17 @@ test('an erasure is awaited until no member is missing, but not through a restor
   mock.restore(1);
   await assert.rejects(log.awaitErasure(position), OtherLogError);
 });
+
+test('a bound without a value erases nothing', async (t) => {
+  const { open } = await mockCluster(t);
+  const log = await open();
+  await log.append(1, { streams: ['s'] });
+  for (const bound of [undefined, null, '']) {
+    await assert.rejects(log.erase('s', bound as unknown as Position), InvalidRequestError);
+  }
+  await assert.rejects(log.erase('s', null as unknown as Position, {}), InvalidRequestError);
+  assert.deepEqual((await log.stream('s').read()).values, [1]);
+
+  await log.erase('s', undefined, { signal: t.signal });
+  assert.deepEqual((await log.stream('s').read()).values, []);
+});

@@ -5,6 +5,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from time import monotonic
+from types import EllipsisType
 from typing import Any
 
 from ._append import check_name
@@ -32,11 +33,13 @@ class Erasure:
     """From `erase`, false if the learner retains no value of the stream. `None` if that is not known."""
 
 
-async def erase(cluster: Cluster, stream: str, up_to: Position | None) -> Erasure:
+async def erase(cluster: Cluster, stream: str, up_to: Position | EllipsisType | None) -> Erasure:
     check_name("stream", stream)
     if stream.endswith("*"):
         raise InvalidRequestError(f"{stream!r} is a prefix, but an erasure needs the name of a stream")
     if up_to is None:
+        raise InvalidRequestError("up_to is None; give a Position, or leave it out to erase the whole stream")
+    if up_to is ...:
         # Every attempt names the same place. Otherwise a host that hangs with one would later erase newer values.
         end = await Reader(cluster, ()).end()
         up_to = Position(end.log, instance_of(end) - 1, _LAST_INDEX)

@@ -6,7 +6,7 @@ A function that you pass may be plain or `async`. Cancelling a call does not wit
 import asyncio
 import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Mapping
-from types import TracebackType
+from types import EllipsisType, TracebackType
 from typing import Any, Generic, Self, TypeVar, cast, overload
 
 from ._append import Append, Conditions, Names, Value, encode, names_of
@@ -107,12 +107,13 @@ class Log(Generic[T]):
         """
         return await self._session.list_streams(prefix, after, limit)
 
-    async def erase(self, stream: str, up_to: Position | None = None) -> Erasure:
+    async def erase(self, stream: str, up_to: Position | EllipsisType | None = ...) -> Erasure:
         """Erases the values of a stream for good, in all their streams. It needs an operator's token.
 
         `up_to` is the last value to erase; the default is all that had its outcome before the call. The call returns
         once the erasure is in the log, and the members remove the bytes afterwards. After `UnknownOutcomeError`,
-        repeating it with the same `up_to` does no harm.
+        repeating it with the same `up_to` does no harm. `None` raises `InvalidRequestError`, so that a variable without
+        a value does not erase the whole stream.
         """
         return await self._session.bridge.run(erase(self._session.cluster, stream, up_to))
 

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -328,6 +329,7 @@ public final class Log<T> {
      *     below protocol level 4, no learner answers, or the thread is interrupted
      */
     public Erasure erase(String stream, Position upTo) {
+        Objects.requireNonNull(upTo, "upTo is null; erase(stream) erases the whole stream");
         return erase(stream, upTo.logId(), placeOf(upTo));
     }
 

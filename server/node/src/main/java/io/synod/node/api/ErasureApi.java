@@ -43,7 +43,7 @@ final class ErasureApi {
             .parameter(text(BODY, "stream", "The name of one stream").required())
             .parameter(text(BODY, "upTo",
                     "The position of the last value to erase, as the list of streams gives it. Without it, all"
-                            + " values that were delivered anywhere before the call are erased")
+                            + " values that were delivered anywhere before the call are erased. Null is refused")
                     .with("pattern", "^[0-9]+:[0-9]+$"))
             .parameter(text(BODY, "logId", "The log that the position is of; another log refuses the call"))
             .parameter(text(HEADER, Request.LOG_HEADER, "Stands for logId if the body has none."))
@@ -103,7 +103,7 @@ final class ErasureApi {
         // If a bound under another name were ignored, the whole stream would be erased.
         request.requireOnlyDeclared();
         String logId = request.find("logId");
-        request.json(erasures.erase(stream, request.find("upTo"), logId == null ? request.logInHeader() : logId,
+        request.json(erasures.erase(stream, request.findBound("upTo"), logId == null ? request.logInHeader() : logId,
                 request::audit));
     }
 }

@@ -190,6 +190,19 @@ public final class Request {
         return value;
     }
 
+    /**
+     * Returns the value of an optional parameter that limits what a call destroys; null only if the request does not
+     * name the parameter. A null or empty value is refused, because a script's unset variable must not lift a limit.
+     */
+    public @Nullable String findBound(String name) throws IOException {
+        String value = find(name);
+        if (value == null ? members().containsKey(name) : value.isEmpty()) {
+            throw ProblemException.badRequest(name + " is " + (value == null ? "null" : "empty")
+                    + "; give it a value, or leave it out if the call is to have no bound");
+        }
+        return value;
+    }
+
     /** Returns the value of a parameter; an empty text if an optional parameter is not given. */
     public String text(String name) throws IOException {
         return Objects.requireNonNullElse(find(name), "");
