@@ -187,6 +187,8 @@ class MockHost(ThreadingHTTPServer):
         """A host of a version before 0.4.0 does not name the log in an outcome."""
         self.frame_bytes_max = 4 << 20
         self.frames = 0
+        self.erasure_refusal: Json | None = None
+        """If present, every erasure is refused with this problem."""
         self.held_erasures: list[Json] | None = None
         """If present, it takes the erasures that arrive, and their outcome is unknown."""
         self.running = threading.Event()
@@ -270,7 +272,7 @@ class _Handler(BaseHTTPRequestHandler):
             host.held_erasures.append(json.loads(body))
             self._answer({"problem": "unknown"})
         elif url.path == "/api/erasures":
-            self._answer(log.erase(json.loads(body)))
+            self._answer(host.erasure_refusal or log.erase(json.loads(body)))
         elif url.path.startswith("/api/erasures/"):
             self._answer(log.erasure(int(url.path.rpartition("/")[2])))
         elif url.path == "/api/consumers" and host.serves_reads:

@@ -97,3 +97,14 @@ def test_an_erasure_is_awaited_until_no_member_is_missing_but_not_through_a_rest
     stored.restore(1)
     with pytest.raises(synod.OtherLogError):
         log.await_erasure(position)
+
+
+def test_an_erasure_passes_a_host_that_is_locked_down_and_names_the_cause_if_all_are(
+    log: synod.Log[int], hosts: list[MockHost]
+) -> None:
+    for host in hosts:
+        host.erasure_refusal = {"problem": "not-found", "detail": "locked down"}
+    with pytest.raises(synod.UnavailableError, match="locked down"):
+        log.erase("s")
+    hosts[-1].erasure_refusal = None
+    assert log.erase("s").found is False

@@ -133,7 +133,9 @@ export class Failover<R> {
     if (this.#failures.size < this.origins.length) return undefined;
     const kinds = [...this.#failures.values()].map(({ kind }) => kind).filter((kind) => kind !== 'absent');
     if (kinds.length === 0) {
-      return new NoSuchServiceError(`no host of the connection string is a replica or ${this.service}`);
+      return new NoSuchServiceError(
+        `no host of the connection string is a replica or ${this.service} that takes this call: ${this.#report()}`,
+      );
     }
     if (kinds.every((kind) => kind === 'untrusted')) return new AuthError(`no host is trusted: ${this.#report()}`);
     if (kinds.every((kind) => kind === 'outdated')) return new UnavailableError(this.#report());

@@ -84,3 +84,12 @@ test('a bound without a value erases nothing', async (t) => {
   await log.erase('s', undefined, { signal: t.signal });
   assert.deepEqual((await log.stream('s').read()).values, []);
 });
+
+test('an erasure passes a host that is locked down, and names the cause if all are', async (t) => {
+  const { open, a, b } = await mockCluster(t);
+  const log = await open();
+  a.erasureRefusal = b.erasureRefusal = { problem: 'not-found', detail: 'locked down' };
+  await assert.rejects(log.erase('s'), { name: 'InvalidRequestError', message: /locked down/ });
+  b.erasureRefusal = undefined;
+  assert.equal((await log.erase('s')).found, false);
+});

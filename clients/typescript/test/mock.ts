@@ -113,6 +113,8 @@ export class MockHost {
   handshakes = 0;
   /** If present, it takes the erasures that arrive, and they get no answer. */
   heldErasures: Erase[] | undefined;
+  /** If present, every erasure is refused with this problem. */
+  erasureRefusal: { problem: string; detail: string } | undefined;
   first = 1;
   pageValues = 1000;
   /** Takes the place of the log's answer to an append; undefined sends no answer. */
@@ -189,7 +191,7 @@ export class MockHost {
       case '/api/erasures': {
         const erase = JSON.parse(Buffer.concat(await request.toArray() as Buffer[]).toString()) as Erase;
         this.heldErasures?.push(erase);
-        return this.heldErasures ? undefined : this.log.erase(erase);
+        return this.heldErasures ? undefined : this.erasureRefusal ?? this.log.erase(erase);
       }
       case '/api/position':
         return this.cutOffAt === undefined ? { log: this.log.id, instance: this.log.last } : undefined;

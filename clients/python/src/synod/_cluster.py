@@ -6,6 +6,7 @@ import logging
 import math
 import ssl
 from collections.abc import Awaitable, Callable, Iterable, Mapping
+from contextlib import suppress
 from time import monotonic
 from typing import Any, Generic, Literal, TypeVar
 
@@ -232,7 +233,10 @@ async def cancel(tasks: Iterable[asyncio.Task[Any]]) -> None:
 
 def _refusal(status: int, body: bytes) -> SynodError | HostError:
     if status in (404, 405):
-        return HostError(f"it is not that kind of service (status {status})", is_lasting=True)
+        reason = f"it is not that kind of service (status {status})"
+        with suppress(ValueError, LookupError, TypeError):
+            reason += f": {json.loads(body)['detail']}"
+        return HostError(reason, is_lasting=True)
     try:
         problem = json.loads(body)
         return error_of(problem["type"].removeprefix("urn:synod:problem:"), problem)

@@ -40,6 +40,7 @@ import org.springframework.context.support.GenericApplicationContext;
 class ReplicaApplicationTests {
 
     private static final int REPLICAS = 3;
+    private static final int LOCKED_DOWN = 2;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** A store of a learner as it says to be. */
@@ -80,7 +81,8 @@ class ReplicaApplicationTests {
                     StoreProbe.class, () -> FAULTY));
             RUNNING.add(replica.run("--paxos.id=" + id,
                     "--paxos.cluster.replicas=" + addresses, "--server.port=0", "--paxos.acceptor.storage=memory",
-                    "--paxos.learner.storage=memory"));
+                    "--paxos.learner.storage=memory",
+                    "--management.endpoint.trim.access=" + (id == LOCKED_DOWN ? "read-only" : "unrestricted")));
         }
     }
 
@@ -101,6 +103,19 @@ class ReplicaApplicationTests {
             assertThat(RUNNING.stream().map(r -> view(r, RoleType.ACCEPTOR, AcceptorView.class).logId()).distinct())
                     .hasSize(1);
         });
+    }
+
+    @Test
+    void aReplicaThatIsLockedDownSaysWhyItErasesNothing() throws Exception {
+        String port = RUNNING.get(LOCKED_DOWN).getEnvironment().getRequiredProperty("local.server.port");
+        HttpRequest erase = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/erasures"))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"stream\":\"user-17\"}")).build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpResponse<String> answer = http.send(erase, HttpResponse.BodyHandlers.ofString());
+
+            assertThat(answer.statusCode()).isEqualTo(404);
+            assertThat(answer.body()).contains("management.endpoint.trim");
+        }
     }
 
     @Test

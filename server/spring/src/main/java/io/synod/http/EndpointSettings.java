@@ -1,8 +1,14 @@
 package io.synod.http;
 
+import io.synod.node.api.ErasureApi;
+import io.synod.node.api.OperatorApi;
+import io.synod.node.http.Binding;
 import io.synod.node.http.Call;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
@@ -27,6 +33,13 @@ final class EndpointSettings {
     /** No entry of the table has a path that begins with this prefix. */
     private static final String VACATED = "/vacated";
 
+    /**
+     * These calls have no endpoint of their own, and are restricted with the endpoint at the given path. An erasure
+     * trims too, and an upload of a backup is a step into a new log.
+     */
+    private static final Map<Call, String> RESTRICTED_WITH =
+            Map.of(ErasureApi.ERASE, "/actuator/trim", OperatorApi.RESTORE, OperatorApi.CONTINUE.path());
+
     private record Endpoint(String tablePath, String servedPath, Access access) {}
 
     private final List<Endpoint> endpoints = new ArrayList<>();
@@ -46,9 +59,25 @@ final class EndpointSettings {
         cors = binder.bindOrCreate(WEB + ".cors", CorsEndpointProperties.class).toCorsConfiguration();
     }
 
+    /** Returns the handlers of the calls that the operator permits, and a refusal in place of a forbidden erasure. */
+    List<Binding> restrict(List<Binding> bindings) {
+        List<Binding> restricted = new ArrayList<>();
+        for (Binding binding : bindings) {
+            if (permits(binding.call())) {
+                restricted.add(binding);
+            } else if (binding.call().equals(ErasureApi.ERASE)) {
+                // After this status, the clients of every release go on to the next learner.
+                restricted.add(new Binding(binding.call(), _ -> {
+                    throw ProblemException.notFound(ProblemType.NOT_FOUND, ErasureApi.FORBIDDEN_DETAIL);
+                }));
+            }
+        }
+        return restricted;
+    }
+
     /** Returns whether the operator lets this service answer the call. */
     boolean permits(Call call) {
-        Endpoint endpoint = endpointAt(call.path());
+        Endpoint endpoint = endpointAt(RESTRICTED_WITH.getOrDefault(call, call.path()));
         return endpoint == null || endpoint.access() == Access.UNRESTRICTED
                 || (endpoint.access() == Access.READ_ONLY && Call.reads(call.method()));
     }

@@ -95,9 +95,8 @@ public class HttpConfiguration {
         Guard guard = Guard.ofService(access.tokens() ? new TokenRegistry(properties, System::nanoTime) : null,
                 properties.get(ALLOWED_ORIGINS), hosts(properties));
         Served served = new Served(node, report, guard.tickets(), subscribers.getIfAvailable());
-        EndpointSettings endpoints = new EndpointSettings(environment);
-        return new CallServer(table, guard, table.bind(served, own.stream().toList()).stream()
-                .filter(binding -> endpoints.permits(binding.call())).toList());
+        return new CallServer(table, guard,
+                new EndpointSettings(environment).restrict(table.bind(served, own.stream().toList())));
     }
 
     /** A request is judged once, when it comes, and not again when the container forwards it. */

@@ -2,7 +2,9 @@ package io.synod.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.cluster.HttpRole;
 import io.synod.node.api.Api;
+import io.synod.node.http.Call;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,30 @@ class EndpointSettingsTests {
         assertThat(settings.tablePath(moved + "/store/a")).isEqualTo("/actuator/backup/store/a");
         assertThat(Api.TABLE.find("POST", settings.tablePath("/actuator/backup"))).isNull();
         assertThat(settings.tablePath("/api/values")).isEqualTo("/api/values");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"endpoint.trim.access,read-only,false", "endpoint.trim.enabled,false,false",
+            "endpoints.access.default,read-only,false", "endpoints.access.max-permitted,read-only,false",
+            "endpoints.web.exposure.exclude,trim,false", "endpoint.members.access,none,true",
+            "endpoints.web.path-mapping.trim,cut,true"})
+    void whatStopsATrimStopsAnErasure(String property, String value, boolean isPermitted) {
+        EndpointSettings settings = with(property, value);
+
+        assertThat(permits(settings, "POST", "/actuator/trim")).isEqualTo(isPermitted);
+        assertThat(permits(settings, "POST", "/api/erasures")).isEqualTo(isPermitted);
+        assertThat(permits(settings, "GET", "/api/erasures/latest")).isTrue();
+    }
+
+    /** Spring Boot restricts its own two endpoints itself, and a checkpoint is an application's data. */
+    @Test
+    void aReadOnlyServiceTakesNoChangeThatIsAnOperators() {
+        EndpointSettings settings = with("endpoints.access.max-permitted", "read-only");
+
+        assertThat(Api.TABLE.calls())
+                .filteredOn(call -> !Call.reads(call.method()) && call.right() == HttpRole.OPERATOR)
+                .filteredOn(settings::permits).extracting(Call::id)
+                .containsExactlyInAnyOrder("setLogger", "rebuildIntegrationGraph", "storeCheckpoint");
     }
 
     @Test

@@ -43,13 +43,14 @@ class ErrorsIT {
     private static final String LARGE = "x".repeat(1_000_000);
     /**
      * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, StreamListTests an
-     * index that is not ready, and ReplicaApplicationTests a probe that is down. StreamErasuresTests provokes what
-     * needs a learner that has stopped. OpenApiIT provokes the rest.
+     * index that is not ready, and ReplicaApplicationTests a probe that is down and a service that is locked down.
+     * StreamErasuresTests provokes what needs a learner that has stopped. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
             "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
-            "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503");
+            "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503",
+            "POST /api/erasures 404");
     /**
      * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
      * just after it has answered.

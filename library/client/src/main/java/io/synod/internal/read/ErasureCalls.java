@@ -173,7 +173,7 @@ public final class ErasureCalls {
             case HttpURLConnection.HTTP_FORBIDDEN -> new Failure.Denied(
                     reason + "; an erasure needs an operator's token");
             case HttpURLConnection.HTTP_NOT_FOUND -> new Failure.Denied(
-                    learner + " runs a version that cannot erase streams; upgrade the servers");
+                    reason + " (if that learner is older than 0.4.0, upgrade the servers)");
             case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_CONFLICT -> new Failure.Denied(reason);
             default -> new Failure(reason);
         };

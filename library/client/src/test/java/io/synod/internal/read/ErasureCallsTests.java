@@ -83,7 +83,7 @@ class ErasureCallsTests {
         assertThatThrownBy(() -> erase(learner(refusal(403)))).isInstanceOf(Failure.Denied.class)
                 .hasMessageContaining("an operator's token");
         assertThatThrownBy(() -> erase(learner(refusal(404)), learner(refusal(404))))
-                .isInstanceOf(Failure.Denied.class).hasMessageContaining("upgrade the servers");
+                .isInstanceOf(Failure.Denied.class).hasMessageContainingAll("it answers 404", "upgrade the servers");
     }
 
     @Test

@@ -8,6 +8,7 @@ import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.node.problem.ProblemType.BAD_REQUEST;
 import static io.synod.node.problem.ProblemType.NOT_DELIVERED;
+import static io.synod.node.problem.ProblemType.NOT_FOUND;
 import static io.synod.node.problem.ProblemType.NOT_UPGRADED;
 import static io.synod.node.problem.ProblemType.NO_QUORUM;
 import static io.synod.node.problem.ProblemType.OTHER_LOG;
@@ -25,14 +26,18 @@ import java.io.IOException;
 import java.util.List;
 
 /** The calls that erase a stream, and that say whether an erasure is complete. */
-final class ErasureApi {
+public final class ErasureApi {
+
+    /** What a service answers to {@link #ERASE} if its operator has locked it down. */
+    public static final String FORBIDDEN_DETAIL = "this service erases no stream, because management.endpoints.* or"
+            + " management.endpoint.trim.* forbid it to trim";
 
     private static final Content PROGRESS = json(StreamErasures.Progress.class,
             "{'instance':61,'logId':'0a0b0c0d0e0f1011','complete':false,'missing':['acceptor 2','learner 2']}");
     private static final String HAS_STOPPED = "This learner has stopped or is no member; ask another";
     private static final String STOPPED_DETAIL = "this learner delivers no more: the store failed";
 
-    static final Call ERASE = new Call("POST", "/api/erasures", "eraseStream", "Erase a stream up to a position")
+    public static final Call ERASE = new Call("POST", "/api/erasures", "eraseStream", "Erase a stream up to a position")
             .at(LEARNER)
             .describedAs("From protocol level 4 on. Answered when this learner has delivered the erasure. From then on"
                     + " its readers get neither bytes nor headers of those values, through any of their streams."
@@ -56,6 +61,8 @@ final class ErasureApi {
                     "upTo is 99:0, but the log ends with instance 60; use the position that the list of streams or a"
                             + " read gave",
                     BAD_REQUEST)
+            .problem(404, "Spring Boot's settings of management endpoints forbid a trim at this service; ask another",
+                    FORBIDDEN_DETAIL, NOT_FOUND)
             .problem(409, "The position is of another log, or the log is below protocol level 4 (not-upgraded)",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 1112131415161718",
                     OTHER_LOG, NOT_UPGRADED)
