@@ -108,3 +108,10 @@ def test_an_erasure_passes_a_host_that_is_locked_down_and_names_the_cause_if_all
         log.erase("s")
     hosts[-1].erasure_refusal = None
     assert log.erase("s").found is False
+
+
+def test_an_erasure_that_would_lose_the_other_streams_is_refused(log: synod.Log[int], hosts: list[MockHost]) -> None:
+    for host in hosts:
+        host.erasure_refusal = {"problem": "no-store", "detail": "no disk"}
+    with pytest.raises(synod.InvalidRequestError, match="no disk"):
+        log.erase("s")

@@ -55,7 +55,7 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
     case 'no-token': case 'wrong-token': case 'too-many-tries': case 'role-too-small':
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
-    case 'too-large': case 'not-upgraded': case 'too-many-consumers':
+    case 'too-large': case 'not-upgraded': case 'too-many-consumers': case 'no-store':
       return new LimitError(message);
     case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
       return new InvalidRequestError(message);

@@ -93,3 +93,9 @@ test('an erasure passes a host that is locked down, and names the cause if all a
   b.erasureRefusal = undefined;
   assert.equal((await log.erase('s')).found, false);
 });
+
+test('an erasure that would lose the other streams is refused, and not of unknown outcome', async (t) => {
+  const { open, a, b } = await mockCluster(t);
+  a.erasureRefusal = b.erasureRefusal = { problem: 'no-store', detail: 'no disk' };
+  await assert.rejects((await open()).erase('s'), { name: 'InvalidRequestError', message: 'no disk' });
+});

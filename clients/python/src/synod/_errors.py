@@ -94,7 +94,7 @@ _ERRORS: dict[str, type[SynodError]] = {
     "other-log": OtherLogError,
     **dict.fromkeys(["no-token", "wrong-token", "too-many-tries", "role-too-small", "foreign-host"], AuthError),
     **dict.fromkeys(["bad-request", "bad-idempotency-key", "too-large", "key-of-another-value"], InvalidRequestError),
-    **dict.fromkeys(["too-many-consumers", "not-upgraded"], InvalidRequestError),
+    **dict.fromkeys(["too-many-consumers", "not-upgraded", "no-store"], InvalidRequestError),
 }
 
 

@@ -213,6 +213,7 @@ class BothServersTests {
             206 | GET /actuator/backup/store/identity.properties?copy=c | '' | Range: bytes=10-
             416 | GET /actuator/backup/store/identity.properties?copy=c | '' | Range: bytes=999999-
             404 | GET /actuator/backup/nothing?copy=c | '' | ''
+            200 | GET /peer/stored | '' | ''
             400 | GET /peer/log | '' | ''
             400 | GET /peer/checkpoint | '' | ''
             200 | GET /peer/checkpoints?later=1 | '' | ''

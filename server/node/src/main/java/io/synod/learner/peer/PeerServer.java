@@ -6,6 +6,7 @@ import io.synod.learner.BufferedValues;
 import io.synod.learner.CheckpointExchange.Offer;
 import io.synod.learner.Delivered;
 import io.synod.learner.LearnerSnapshot;
+import io.synod.learner.StoreDamage;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.Checkpoint;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * lists. Both transfers can resume where they broke off. {@code GET /peer/checkpoints} lists the checkpoints from which
  * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
  * gives an application's bytes. {@code GET /peer/retention} gives the limits that a new learner may take.
+ * {@code GET /peer/stored} says how much of the log is on the disk.
  *
  * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
  * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
@@ -181,20 +183,34 @@ public final class PeerServer {
         list(retention.get().toNote().stream(), exchange);
     }
 
-    private void list(Stream<String> listed, PeerExchange exchange)
-            throws IOException {
+    /**
+     * Writes the instance up to which the log is whole on the disk; nothing if this learner has no disk. Many erasures
+     * may ask at once, so the answer does not count as a transfer.
+     */
+    public void stored(PeerExchange exchange) throws IOException {
+        requireTrusted();
+        StoreDamage damage = store.damage();
+        long whole = damage == null ? store.stored() : damage.first() - 1;
+        writeLines(checkpoints.store() == null ? Stream.empty() : Stream.of(Long.toString(whole)), exchange);
+    }
+
+    private void list(Stream<String> listed, PeerExchange exchange) throws IOException {
         enter();
         try {
-            byte[] lines = listed.map(line -> line + "\n").collect(Collectors.joining())
-                    .getBytes(StandardCharsets.US_ASCII);
-            begin(exchange);
-            exchange.setHeader(LENGTH, Integer.toString(lines.length));
-            try (OutputStream out = seals.seal(exchange)) {
-                out.write(lines);
-                PeerSeals.end(out);
-            }
+            writeLines(listed, exchange);
         } finally {
             transfers.release();
+        }
+    }
+
+    private void writeLines(Stream<String> listed, PeerExchange exchange) throws IOException {
+        byte[] lines = listed.map(line -> line + "\n").collect(Collectors.joining())
+                .getBytes(StandardCharsets.US_ASCII);
+        begin(exchange);
+        exchange.setHeader(LENGTH, Integer.toString(lines.length));
+        try (OutputStream out = seals.seal(exchange)) {
+            out.write(lines);
+            PeerSeals.end(out);
         }
     }
 
@@ -266,11 +282,15 @@ public final class PeerServer {
         membership.say(exchange);
     }
 
-    private void enter() {
+    private void requireTrusted() {
         if (log.isSuspect()) {
             throw ProblemException.unavailable(ProblemType.DOUBTED,
                     "this learner stopped since its log may be wrong: " + log.stopped());
         }
+    }
+
+    private void enter() {
+        requireTrusted();
         if (!transfers.tryAcquire()) {
             throw ProblemException
                     .overloaded("too many learners are taking the log from this learner at the same time");

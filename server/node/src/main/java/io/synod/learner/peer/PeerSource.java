@@ -247,6 +247,26 @@ final class PeerSource {
         }
     }
 
+    /**
+     * Returns the instance up to which the peer's disk has a log.
+     *
+     * @throws IOException also if the peer has no disk, or another log
+     */
+    long stored(LogId log) throws IOException {
+        try (Answer answer = get("/peer/stored")) {
+            List<String> lines = lines(answer);
+            if (lines.isEmpty()) {
+                throw new IOException("it keeps its log in memory");
+            }
+            requireLog(log, logId(answer.response));
+            return Long.parseLong(lines.getFirst());
+        } catch (GoneException e) {
+            throw new IOException("its version is too old to say what it stores", e);
+        } catch (NumberFormatException e) {
+            throw new IOException("its answer names no instance: " + e.getMessage(), e);
+        }
+    }
+
     private static List<String> lines(Answer answer) throws IOException {
         try (InputStream body = answer.body()) {
             byte[] lines = body.readAllBytes();

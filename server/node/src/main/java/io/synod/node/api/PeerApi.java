@@ -47,6 +47,8 @@ final class PeerApi {
                             request.text("name"), request.exchange())),
             call("GET", "/peer/retention", "readRetention", "The limits that a new learner may take").sealed()
                     .handledBy(served -> request -> server(served).retention(request.exchange())),
+            call("GET", "/peer/stored", "readStored", "The instance up to which the log is on the disk").sealed()
+                    .handledBy(served -> request -> server(served).stored(request.exchange())),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> request -> request.bytes(served.learner().states().newest())),
             call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")

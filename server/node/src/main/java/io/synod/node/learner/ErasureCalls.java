@@ -3,9 +3,14 @@ package io.synod.node.learner;
 import io.synod.learner.ErasureOutcome;
 import io.synod.learner.ErasureProgress;
 import io.synod.learner.Learner;
+import io.synod.learner.peer.DurablePeers;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
+import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.runtime.EventLoop;
 import io.synod.runtime.LoopUnavailableException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Passes requests and questions about erasures from other threads to the learner, and the answers back. */
 public final class ErasureCalls {
@@ -22,12 +28,35 @@ public final class ErasureCalls {
 
     private final Learner learner;
     private final EventLoop loop;
+    private final @Nullable DurablePeers durablePeers;
     private final AtomicLong numbers = new AtomicLong();
     private final ConcurrentHashMap<Long, CompletableFuture<ErasureOutcome>> waiting = new ConcurrentHashMap<>();
 
-    ErasureCalls(Learner learner, EventLoop loop) {
+    /** @param durablePeers null if this learner has a disk, or if the acceptors have none either */
+    ErasureCalls(Learner learner, EventLoop loop, @Nullable DurablePeers durablePeers) {
         this.learner = learner;
         this.loop = loop;
+        this.durablePeers = durablePeers;
+    }
+
+    /**
+     * Checks that the other streams would outlast an erasure, for which the acceptors trim the whole log (rule E7).
+     *
+     * @param last the last instance of the log
+     * @throws ProblemException if the acceptors may have the only durable copy of the log
+     */
+    public void requireDurableLearner(LogId log, long last) throws InterruptedException {
+        try {
+            if (durablePeers != null) {
+                durablePeers.requireStored(log, last);
+            }
+        } catch (IOException e) {
+            throw ProblemException.conflict(ProblemType.NO_STORE,
+                    "an erasure makes the acceptors drop the whole log, so all other streams would be lost at a"
+                            + " restart: this learner has paxos.learner.storage=memory, and finds no learner that has"
+                            + " the log on its disk (" + e.getMessage() + "). Nothing is erased; start a learner with"
+                            + " paxos.learner.storage=durable first.");
+        }
     }
 
     /**

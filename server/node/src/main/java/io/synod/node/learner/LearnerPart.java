@@ -29,6 +29,7 @@ import io.synod.learner.index.StreamIndex;
 import io.synod.learner.log.DeliveredLog;
 import io.synod.learner.peer.CatchUpClient;
 import io.synod.learner.peer.CheckpointFetcher;
+import io.synod.learner.peer.DurablePeers;
 import io.synod.learner.peer.PeerMembership;
 import io.synod.learner.peer.PeerSeals;
 import io.synod.learner.peer.PeerServer;
@@ -149,7 +150,10 @@ public final class LearnerPart implements RolePart {
         TrimRequests trimRequests = new TrimRequests(role);
         this.trims = new Trims(loop, trimRequests, description.id(),
                 () -> core.node().memberships().newest().layout().learners(), excludeAfter);
-        this.erasures = new ErasureCalls(role, loop);
+        boolean reliesOnOtherDisks = properties.get(LEARNER_STORAGE) == StorageKind.MEMORY
+                && properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE;
+        this.erasures = new ErasureCalls(role, loop,
+                reliesOnOtherDisks ? new DurablePeers(peers, calls, seals, membership) : null);
         this.backups = new Backups(description.cluster().name(), description.id(), description.learnerDirectory(), log,
                 store, checkpoints);
         this.eraser = new Eraser(role, loop, log, store, checkpoints, index, backups);

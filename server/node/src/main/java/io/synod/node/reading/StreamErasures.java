@@ -88,6 +88,7 @@ public final class StreamErasures {
             throw ProblemException.badRequest("upTo is " + upTo + ", but the log ends with instance "
                     + (end.instance() - 1) + "; use the position that the list of streams or a read gave");
         }
+        learner.erasures().requireDurableLearner(log.logId(), end.instance() - 1);
         long instance = decide(new LogEntry.Erasure(name, place));
         Boolean found = retains(name);
         ErasureProgress progress = ask(() -> learner.erasures().progress(instance));

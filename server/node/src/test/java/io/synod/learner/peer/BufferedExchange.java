@@ -30,6 +30,7 @@ public final class BufferedExchange implements PeerExchange {
         switch (http.getRequestURI().getPath()) {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
             case "/peer/retention" -> server.retention(exchange);
+            case "/peer/stored" -> server.stored(exchange);
             case "/peer/checkpoints" -> server.checkpoints(exchange);
             case "/peer/snapshots" -> server.snapshots(exchange);
             case "/peer/checkpoint" ->

@@ -1,0 +1,67 @@
+package io.synod.learner.peer;
+
+import io.synod.cluster.ServiceCalls;
+import io.synod.protocol.LogId;
+import io.synod.submission.HedgedCalls;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Finds out whether another learner has the log on its disk, on behalf of a learner that has no disk. Thread-safe. */
+public final class DurablePeers {
+
+    /** A learner that is well stores an instance within this time after another learner has delivered it. */
+    private static final long LAG_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    private static final long PAUSE_MILLIS = 50;
+
+    private final Supplier<PeerAddresses> addresses;
+    private final Function<URI, PeerSource> sourceAt;
+    private final HedgedCalls hedged = new HedgedCalls();
+
+    /** @param addresses supplies the HTTP addresses of the other learners */
+    public DurablePeers(Supplier<PeerAddresses> addresses, ServiceCalls calls, PeerSeals seals,
+            PeerMembership membership) {
+        this.addresses = addresses;
+        this.sourceAt = peer -> new PeerSource(peer, calls, seals, membership);
+    }
+
+    /**
+     * Returns as soon as another member has said that its disk has a log up to an instance.
+     *
+     * @throws IOException if no member says so; the message has the reason of each
+     */
+    public void requireStored(LogId log, long instance) throws IOException, InterruptedException {
+        List<URI> peers = addresses.get().members();
+        if (peers.isEmpty()) {
+            throw new IOException("there is no other learner");
+        }
+        StringJoiner reasons = new StringJoiner("; ");
+        for (var outcome : hedged.<URI, Long>first(peers, peer -> awaitStored(peer, log, instance))) {
+            if (outcome instanceof HedgedCalls.Answered) {
+                return;
+            }
+            if (outcome instanceof HedgedCalls.Failed(URI peer, IOException why)) {
+                reasons.add(peer + ": " + why.getMessage());
+            }
+        }
+        throw new IOException(reasons.toString());
+    }
+
+    private long awaitStored(URI peer, LogId log, long instance) throws IOException, InterruptedException {
+        PeerSource source = sourceAt.apply(peer);
+        long begunNanos = System.nanoTime();
+        long stored = source.stored(log);
+        while (stored < instance) {
+            if (System.nanoTime() - begunNanos > LAG_NANOS_MAX) {
+                throw new IOException("it has stored only up to instance " + stored + " of " + instance);
+            }
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            stored = source.stored(log);
+        }
+        return stored;
+    }
+}
