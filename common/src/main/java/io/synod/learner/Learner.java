@@ -23,6 +23,7 @@ import io.synod.protocol.message.Report;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
+import io.synod.role.EndedLog;
 import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
@@ -148,7 +149,7 @@ public final class Learner implements Role {
                 // The members of another log must never count this log's votes. The learner stops only on proof,
                 // because its node may have followed a single acceptor that has a wrong store.
                 if (memberships.continues().equals(logId())) {
-                    decisions.stopForOtherLog(effects);
+                    onLogEnded(logId(), effects);
                 } else {
                     decisions.registerAgain(nowNanos);
                 }
@@ -166,6 +167,7 @@ public final class Learner implements Role {
     @Override
     public void onLogEnded(LogId ended, Effects effects) {
         if (hasDelivered() && ended.equals(logId())) {
+            effects.output(new EndedLog(ended));
             decisions.stopForOtherLog(effects);
         }
     }

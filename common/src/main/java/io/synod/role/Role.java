@@ -55,7 +55,10 @@ public interface Role {
         return LogId.UNKNOWN;
     }
 
-    /** The node has left a log that an acceptor of a later log says has ended (rule R2). */
+    /**
+     * The node has left a log that an acceptor of a later log says has ended (rule R2), or has started and remembers
+     * such a log (rule R4).
+     */
     default void onLogEnded(LogId ended, Effects effects) {}
 
     /**

@@ -39,11 +39,11 @@ public final class IncompatibleNodeException extends RuntimeException {
                 + ": give every service the same value");
     }
 
-    static IncompatibleNodeException ofEndedLog(LogId ended, Memberships successor) {
-        return new IncompatibleNodeException("this node's store is of log " + ended + ", which has ended: log "
-                + successor.logId() + " has taken over. Stop this node for good, or empty its directory and"
-                + " add it to the"
-                + " members again");
+    /** @param successor unknown if the node only remembers the end */
+    static IncompatibleNodeException ofEndedLog(LogId ended, LogId successor) {
+        return new IncompatibleNodeException("this node's store is of log " + ended + ", which has ended: "
+                + (successor.isKnown() ? "log " + successor : "the node was told before its restart that another log")
+                + " has taken over. Stop this node for good, or empty its directory and add it to the members again");
     }
 
     /** Returns only the message, because health reports, logs and commands show this text to operators. */

@@ -134,7 +134,12 @@ final class LogFinder {
         }
     }
 
-    private void noteEnded(LogId log) {
+    /** Returns the logs that this node has been told have ended, the oldest first. */
+    List<LogId> ended() {
+        return List.copyOf(ended);
+    }
+
+    void noteEnded(LogId log) {
         if (log.isKnown() && !ended.contains(log)) {
             ended.addLast(log);
             if (ended.size() > ENDED_MAX) {

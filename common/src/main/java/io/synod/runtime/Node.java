@@ -9,6 +9,7 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.role.Effects;
+import io.synod.role.EndedLog;
 import io.synod.role.Role;
 import io.synod.role.Routing;
 import io.synod.role.Sender;
@@ -118,7 +119,12 @@ public final class Node {
         this.runner = new EffectRunner(storage, outputs, this::post, commitListener(), settings.bounds(), counters);
     }
 
-    /** Starts the roles. It must be called once, before any other method. */
+    /** Tells the node of an {@link EndedLog} that an earlier incarnation has put out. Called before {@link #start}. */
+    public void rememberEnded(LogId log) {
+        logs.noteEnded(log);
+    }
+
+    /** Starts the roles. It must be called once, before the first round. */
     public void start(long nowNanos) {
         useTime(nowNanos);
         try {
@@ -126,6 +132,12 @@ public final class Node {
                 role.useLinks(links);
                 role.onStart(nowNanos, effects);
                 role.onMemberships(memberships, nowNanos, effects);
+            }
+            for (LogId ended : logs.ended()) {
+                if (ended.equals(storedLog())) {
+                    throw IncompatibleNodeException.ofEndedLog(ended, LogId.UNKNOWN);
+                }
+                Arrays.stream(roles).forEach(role -> role.onLogEnded(ended, effects));
             }
         } catch (Throwable t) {
             fail(t);
@@ -236,7 +248,9 @@ public final class Node {
             // Peers answer with the memberships of the new log, in case this node does not know them yet.
             guard.forEachConfigured(this::tellMemberships);
         } else if (hasEnded) {
-            throw IncompatibleNodeException.ofEndedLog(former, other);
+            effects.output(new EndedLog(former));
+            runner.carryOut(effects);
+            throw IncompatibleNodeException.ofEndedLog(former, other.logId());
         }
     }
 

@@ -15,6 +15,7 @@ import io.synod.node.acceptor.AcceptorPart;
 import io.synod.node.client.ClientPart;
 import io.synod.node.client.RemoteLearners;
 import io.synod.node.learner.LearnerPart;
+import io.synod.node.newlog.EndedLogNotes;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -24,6 +25,7 @@ import io.synod.node.part.RolePart;
 import io.synod.node.proposer.ProposerPart;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
+import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.role.Role;
@@ -104,12 +106,17 @@ public final class ServerNode implements AutoCloseable {
                 learner == null ? null : learner.role(), client);
         this.storage = acceptor == null ? new MemoryStorage() : acceptor.store();
 
-        List<OutputSink> sinks = new ArrayList<>();
+        EndedLogNotes notes = new EndedLogNotes(description);
+        List<LogId> endedLogs = notes.read();
+        List<OutputSink> sinks = new ArrayList<>(List.of(notes));
         Transport carrier = description.role() == NodeType.REPLICA
                 ? placement.host().attach(identity.nodeId(), placement.hasSockets() ? transport : null)
                 : transport;
         Node node = new Node(settings(description, identity), roles, storage,
                 OutputSink.toAll(sinks), carrier, identity.secureRandom());
+        for (LogId ended : endedLogs) {
+            node.rememberEnded(ended);
+        }
         EventLoop loop =
                 new EventLoop(node, carrier, System::nanoTime, description.properties().get(MAILBOX_TASKS_MAX));
         storage.attach(new LoggedCommits(loop));

@@ -29,6 +29,8 @@ public enum FileKind {
     REFUSAL("store/(failed|damaged)"),
     /** The notes of a learner that goes on. */
     DOUBT("store/(unreadable|doubted)"),
+    /** The note of a log that has ended. It has no bits. */
+    ENDED("store/ended-[0-9a-f]{16}"),
     CHECKPOINT("(damaged-)?checkpoints/.*\\.checkpoint"),
     INDEX_SST("stream-index/\\d+\\.sst"),
     INDEX_MANIFEST("stream-index/MANIFEST-\\d+"),

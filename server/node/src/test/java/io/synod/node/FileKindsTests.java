@@ -56,7 +56,7 @@ class FileKindsTests {
         }
 
         // Only a fault leaves a note.
-        found.addAll(Set.of(FileKind.REFUSAL, FileKind.DOUBT));
+        found.addAll(Set.of(FileKind.REFUSAL, FileKind.DOUBT, FileKind.ENDED));
         assertThat(found).containsExactlyInAnyOrder(FileKind.values());
     }
 

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     retention               the limits that a learner last ran with
  *     failed                  exists if a commit failed; holds the cause
  *     damaged                 exists if durable commits were lost; names them and the place of the damage
+ *     ended-LOG               empty; exists if the node was told that this log has ended
  * </pre>
  *
  * An existing store is never taken for an empty store: missing or unreadable data makes the start fail.
