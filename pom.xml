@@ -512,7 +512,8 @@
         <artifactId>maven-toolchains-plugin</artifactId>
         <executions>
           <execution>
-            <id>jdk</id>
+            <!-- The plugin's error does not say what to install, but Maven prints this id with the error. -->
+            <id>needs a JDK 25; if there is none, install openjdk-25-jdk-headless or Temurin 25</id>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -527,7 +528,8 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>build-rules</id>
+            <id>prerequisites</id>
+            <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -535,10 +537,22 @@
               <rules>
                 <requireMavenVersion>
                   <version>[3.8.6,)</version>
+                  <message>This is Maven ${maven.version}. Install Maven 3.8.6 or later.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
+                  <message>Maven runs on a Java before 17. Install a JDK 25, such as openjdk-25-jdk-headless, and set JAVA_HOME to it.</message>
                 </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>build-rules</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
               </rules>
@@ -593,6 +607,42 @@
   </build>
 
   <profiles>
+    <!--
+      The jar plugin reads a module's descriptor in Maven's own JVM, whatever the toolchain is, and Java 17 refuses a class
+      file of Java 21. A descriptor has no code and means the same in both, so its major version is lowered from 65 (the byte
+      "A") to 61 ("="). A second pass of the compiler would do too, but Maven would skip that pass as up to date.
+    -->
+    <profile>
+      <id>named-module</id>
+      <activation>
+        <file>
+          <exists>src/main/java/module-info.java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>descriptor-for-java-17</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <replaceregexp file="${project.build.outputDirectory}/module-info.class" encoding="ISO-8859-1"
+                                   match="\A(\xCA\xFE\xBA\xBE\x00{3})A" replace="\1="/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Compiles and packages, and checks nothing: for the launcher, the images, and those who only want the library. -->
     <profile>
       <id>quick</id>

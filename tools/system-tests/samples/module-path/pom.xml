@@ -13,6 +13,11 @@
   <name>Synod sample: module path</name>
   <description>A member in an application that is a module</description>
 
+  <properties>
+    <!-- Maven may run on Java 17, where the jar plugin cannot read a later descriptor. -->
+    <java.version>17</java.version>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

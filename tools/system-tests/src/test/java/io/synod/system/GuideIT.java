@@ -3,6 +3,7 @@ package io.synod.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,19 +16,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The first program of the guide, compiled and run by a real Java 21 with what its one dependency brings. */
 @Tag(Tags.LIBRARY)
-@Tag(Tags.MAIN_PATH)
 class GuideIT {
-
-    private static final Pattern PROGRAM = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
     /** Returns the source of the class {@code Ledger}. */
     static String program() throws IOException {
-        Matcher program = PROGRAM.matcher(Files.readString(Synod.root().resolve("docs/guide.md")));
-        assertThat(program.find()).isTrue();
-        return program.group(1);
+        return inGuide("```java\\n(.*?)```");
+    }
+
+    private static String inGuide(String pattern) throws IOException {
+        Matcher found = Pattern.compile(pattern, Pattern.DOTALL)
+                .matcher(Files.readString(Synod.root().resolve("docs/guide.md")));
+        assertThat(found.find()).as(pattern).isTrue();
+        return found.group(1);
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void itCountsOnFromRunToRun(@TempDir Path directory) throws Exception {
         String java = Program.java21(GuideIT.class);
         Files.writeString(directory.resolve("Ledger.java"), program());
@@ -39,6 +43,26 @@ class GuideIT {
         }
     }
 
+    /** The jars of this build take the place of the dependency, because a test installs nothing. */
+    @Test
+    void itsPomAndCommandWorkOnWhicheverJavaMavenRuns(@TempDir Path directory) throws Exception {
+        StringBuilder dependencies = new StringBuilder();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Program.libraries(), "*.jar")) {
+            jars.forEach(jar -> dependencies.append("""
+                    <dependency><groupId>built</groupId><artifactId>%s</artifactId><version>1</version>
+                    <scope>system</scope><systemPath>%s</systemPath></dependency>
+                    """.formatted(jar.getFileName(), jar)));
+        }
+        Files.writeString(directory.resolve("pom.xml"),
+                inGuide("```xml\\n(.*?)```").replace(inGuide("(<dependency>.*?</dependency>)"), dependencies));
+        Files.writeString(Files.createDirectories(directory.resolve("src/main/java")).resolve("Ledger.java"),
+                program());
+        String command = inGuide("(mvn -q compile.*?)\\n") + " -Dexec.classpathScope=compile";
+
+        assertThat(run(directory, command.split(" "))).contains("500");
+        assertThat(run(directory, command.split(" "))).contains("1000");
+    }
+
     private static String run(Path directory, String... command) throws Exception {
         Path out = directory.resolve("out");
         Path err = directory.resolve("err");
@@ -46,7 +70,7 @@ class GuideIT {
                 .redirectError(err.toFile()).start();
         try {
             assertThat(process.waitFor(Duration.ofMinutes(2))).as("the program ends by itself").isTrue();
-            assertThat(process.exitValue()).as(Files.readString(err)).isZero();
+            assertThat(process.exitValue()).as(Files.readString(out) + Files.readString(err)).isZero();
             return Files.readString(out);
         } finally {
             process.destroyForcibly();
