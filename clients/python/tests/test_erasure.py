@@ -99,19 +99,13 @@ def test_an_erasure_is_awaited_until_no_member_is_missing_but_not_through_a_rest
         log.await_erasure(position)
 
 
-def test_an_erasure_passes_a_host_that_is_locked_down_and_names_the_cause_if_all_are(
-    log: synod.Log[int], hosts: list[MockHost]
+@pytest.mark.parametrize("problem", ["not-found", "no-store"])
+def test_an_erasure_passes_a_host_that_cannot_erase_and_names_the_cause_if_none_can(
+    log: synod.Log[int], hosts: list[MockHost], problem: str
 ) -> None:
     for host in hosts:
-        host.erasure_refusal = {"problem": "not-found", "detail": "locked down"}
-    with pytest.raises(synod.UnavailableError, match="locked down"):
+        host.erasure_refusal = {"problem": problem, "detail": "the cause"}
+    with pytest.raises(synod.UnavailableError, match="the cause"):
         log.erase("s")
     hosts[-1].erasure_refusal = None
     assert log.erase("s").found is False
-
-
-def test_an_erasure_that_would_lose_the_other_streams_is_refused(log: synod.Log[int], hosts: list[MockHost]) -> None:
-    for host in hosts:
-        host.erasure_refusal = {"problem": "no-store", "detail": "no disk"}
-    with pytest.raises(synod.InvalidRequestError, match="no disk"):
-        log.erase("s")

@@ -55,11 +55,11 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
     case 'no-token': case 'wrong-token': case 'too-many-tries': case 'role-too-small':
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
-    case 'too-large': case 'not-upgraded': case 'too-many-consumers': case 'no-store':
+    case 'too-large': case 'not-upgraded': case 'too-many-consumers':
       return new LimitError(message);
     case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
       return new InvalidRequestError(message);
-    case 'not-found': case 'method-not-allowed':
+    case 'not-found': case 'method-not-allowed': case 'no-store':
       return new Failure('absent', message);
     case 'overloaded': case 'not-submitted': case 'no-quorum': case 'stopped': case 'doubted': case 'unavailable':
     case 'not-delivered': case 'no-room': case 'damaged': case 'wrong-ticket':

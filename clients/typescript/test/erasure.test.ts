@@ -85,17 +85,13 @@ test('a bound without a value erases nothing', async (t) => {
   assert.deepEqual((await log.stream('s').read()).values, []);
 });
 
-test('an erasure passes a host that is locked down, and names the cause if all are', async (t) => {
-  const { open, a, b } = await mockCluster(t);
-  const log = await open();
-  a.erasureRefusal = b.erasureRefusal = { problem: 'not-found', detail: 'locked down' };
-  await assert.rejects(log.erase('s'), { name: 'InvalidRequestError', message: /locked down/ });
-  b.erasureRefusal = undefined;
-  assert.equal((await log.erase('s')).found, false);
-});
-
-test('an erasure that would lose the other streams is refused, and not of unknown outcome', async (t) => {
-  const { open, a, b } = await mockCluster(t);
-  a.erasureRefusal = b.erasureRefusal = { problem: 'no-store', detail: 'no disk' };
-  await assert.rejects((await open()).erase('s'), { name: 'InvalidRequestError', message: 'no disk' });
-});
+for (const problem of ['not-found', 'no-store']) {
+  test(`an erasure passes a host that answers ${problem}, and names the cause if all do`, async (t) => {
+    const { open, a, b } = await mockCluster(t);
+    const log = await open();
+    a.erasureRefusal = b.erasureRefusal = { problem, detail: 'the cause' };
+    await assert.rejects(log.erase('s'), { name: 'InvalidRequestError', message: /the cause/ });
+    b.erasureRefusal = undefined;
+    assert.equal((await log.erase('s')).found, false);
+  });
+}

@@ -94,7 +94,7 @@ _ERRORS: dict[str, type[SynodError]] = {
     "other-log": OtherLogError,
     **dict.fromkeys(["no-token", "wrong-token", "too-many-tries", "role-too-small", "foreign-host"], AuthError),
     **dict.fromkeys(["bad-request", "bad-idempotency-key", "too-large", "key-of-another-value"], InvalidRequestError),
-    **dict.fromkeys(["too-many-consumers", "not-upgraded", "no-store"], InvalidRequestError),
+    **dict.fromkeys(["too-many-consumers", "not-upgraded"], InvalidRequestError),
 }
 
 
@@ -102,7 +102,7 @@ def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError
     """Returns the error for a problem's type, given the members of a problem document or of an outcome."""
     message = f"{members['detail']} ({problem})" if "detail" in members else problem
     if problem not in _ERRORS:
-        return HostError(message, is_refusal=problem in _PASSING_REFUSALS)
+        return HostError(message, is_lasting=problem == "no-store", is_refusal=problem in _PASSING_REFUSALS)
     error = _ERRORS[problem](message)
     error.problem = problem
     if isinstance(error, ConflictError):

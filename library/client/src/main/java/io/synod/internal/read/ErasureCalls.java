@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.cluster.PaxosProperties;
 import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.Place;
@@ -68,7 +69,8 @@ public final class ErasureCalls {
                 Failure failure = failureOf(learner, e);
                 if (!(failure instanceof Failure.Denied)) {
                     unknown = unknown == null ? failure : unknown;
-                } else if (statusOf(e) == HttpURLConnection.HTTP_NOT_FOUND) {
+                } else if (statusOf(e) == HttpURLConnection.HTTP_NOT_FOUND
+                        || statusOf(e) == HttpURLConnection.HTTP_CONFLICT && isForWantOfADisk(e)) {
                     denied = failure;
                 } else if (unknown == null) {
                     throw statusOf(e) == HttpURLConnection.HTTP_CONFLICT && !of.equals(end.log())
@@ -77,7 +79,13 @@ public final class ErasureCalls {
             }
         }
         throw unknown == null ? Objects.requireNonNull(denied) : new Failure.OutcomeUnknown(
-                "the erasure may have been made, and repeating it does no harm: " + unknown.getMessage());
+                "the erasure may have been made, and repeating it does no harm: " + unknown.getMessage()
+                        + (denied == null ? "" : "; " + denied.getMessage()));
+    }
+
+    /** A refusal reaches this class only as its status and its text, which names the property. */
+    private static boolean isForWantOfADisk(IOException refusal) {
+        return String.valueOf(refusal.getMessage()).contains(PaxosProperties.LEARNER_STORAGE.name());
     }
 
     /**

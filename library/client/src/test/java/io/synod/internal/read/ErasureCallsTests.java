@@ -87,6 +87,16 @@ class ErasureCallsTests {
     }
 
     @Test
+    void aLearnerWithoutADiskIsPassedButAnotherConflictIsFinal() throws InterruptedException {
+        IOException noDisk =
+                new LearnerCalls.NotOpenedException(new Disconnection(409, "it has paxos.learner.storage=memory"));
+        LearnerCalls passed = learner(noDisk, missing());
+        assertThat(erase(passed, passed)).isEqualTo(missing());
+        LearnerCalls conflicting = learner(refusal(409), missing());
+        assertThatThrownBy(() -> erase(conflicting, conflicting)).isInstanceOf(Failure.Denied.class);
+    }
+
+    @Test
     void aRefusalAfterAnUnknownOutcomeIsStillAnUnknownOutcome() {
         LearnerCalls first = learner(refusal(504), refusal(403));
         assertThatThrownBy(() -> erase(first, first)).isInstanceOf(Failure.OutcomeUnknown.class)

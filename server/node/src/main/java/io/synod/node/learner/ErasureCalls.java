@@ -55,7 +55,8 @@ public final class ErasureCalls {
                     "an erasure makes the acceptors drop the whole log, so all other streams would be lost at a"
                             + " restart: this learner has paxos.learner.storage=memory, and finds no learner that has"
                             + " the log on its disk (" + e.getMessage() + "). Nothing is erased; start a learner with"
-                            + " paxos.learner.storage=durable first.");
+                            + " paxos.learner.storage=durable first. If the acceptors have no disks either, give this"
+                            + " learner paxos.acceptor.storage=memory too.");
         }
     }
 

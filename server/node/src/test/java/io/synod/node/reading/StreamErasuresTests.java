@@ -94,7 +94,8 @@ class StreamErasuresTests {
 
     private static void assertRefusedForWantOfADisk(StreamErasures erasures, String why) {
         assertThatExceptionOfType(ProblemException.class)
-                .isThrownBy(() -> erasures.erase("user-17", null, null, _ -> {})).withMessageContaining(why)
+                .isThrownBy(() -> erasures.erase("user-17", null, null, _ -> {}))
+                .withMessageContainingAll(why, "paxos.learner.storage=memory")
                 .matches(problem -> problem.status() == 409 && problem.type() == ProblemType.NO_STORE);
     }
 }
