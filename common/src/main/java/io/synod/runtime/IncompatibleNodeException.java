@@ -42,8 +42,9 @@ public final class IncompatibleNodeException extends RuntimeException {
     /** @param successor unknown if the node only remembers the end */
     static IncompatibleNodeException ofEndedLog(LogId ended, LogId successor) {
         return new IncompatibleNodeException("this node's store is of log " + ended + ", which has ended: "
-                + (successor.isKnown() ? "log " + successor : "the node was told before its restart that another log")
-                + " has taken over. Stop this node for good, or empty its directory and add it to the members again");
+                + (successor.isKnown() ? "log " + successor : "another log") + " has taken over. Stop this node for"
+                + " good, or empty its directory and add it to the members again. Only if the new log is lost, delete"
+                + " the file store/ended-" + ended + " in each of this node's data directories, and restart the node");
     }
 
     /** Returns only the message, because health reports, logs and commands show this text to operators. */

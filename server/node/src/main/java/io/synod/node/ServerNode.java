@@ -269,9 +269,7 @@ public final class ServerNode implements AutoCloseable {
         loop().whenEnded(() -> {
             Throwable failure = loop().failure();
             if (failure != null) {
-                log.error(
-                        "The loop at UDP {} has failed: the node no longer takes part in the cluster until it"
-                                + " is restarted",
+                log.error("The loop at UDP {} has failed: the node no longer takes part in the cluster",
                         core.description().udp().bind(), failure);
             }
         });
