@@ -409,6 +409,7 @@ class BothServersTests {
     @Test
     void aServiceHidesAnEndpointThatItsOperatorHasNotExposed() throws Exception {
         assertThat(send(servicePort, "POST /actuator/continue", "{}", "").status()).isEqualTo(404);
-        assertThat(send(servicePort, "PUT /actuator/restore", "x", "").status()).isEqualTo(400);
+        assertThat(send(servicePort, "PUT /actuator/restore", "x", "").status()).isEqualTo(404);
+        assertThat(send(servicePort, "POST /actuator/trim", "{}", "").status()).isEqualTo(400);
     }
 }
