@@ -102,9 +102,13 @@
     <!-- Profiles turn these steps on and off by their phase. Maven does not even fetch the plugin of a step in no phase. -->
     <synod.phase.bill-of-materials>none</synod.phase.bill-of-materials>
     <synod.phase.documentation>none</synod.phase.documentation>
-    <synod.phase.lint>pre-integration-test</synod.phase.lint>
-    <!-- Unit tests with this tag take many seconds, so only the long tier runs them. -->
-    <synod.test.left-out>long</synod.test.left-out>
+    <synod.phase.format>none</synod.phase.format>
+    <synod.phase.lint>none</synod.phase.lint>
+    <!-- Unit tests with these tags are left to the profiles of the same names. -->
+    <synod.test.left-out>slow,long</synod.test.left-out>
+    <!-- What tests print goes to target/*-reports/*-output.txt. The console gets the failures, and the sum of each module. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
     <synod.test.forks>1</synod.test.forks>
     <!-- The unit tests of most modules end before C2 would pay, and it would take the processor from the module beside them. -->
     <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
@@ -596,7 +600,7 @@
         <executions>
           <execution>
             <id>format-check</id>
-            <phase>verify</phase>
+            <phase>${synod.phase.format}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -648,7 +652,6 @@
       <id>quick</id>
       <properties>
         <skipITs>true</skipITs>
-        <synod.phase.lint>none</synod.phase.lint>
       </properties>
       <build>
         <plugins>
@@ -692,16 +695,6 @@
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format-check</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -720,6 +713,38 @@
         <synod.jar.excludes>nothing</synod.jar.excludes>
         <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
         <synod.phase.documentation>verify</synod.phase.documentation>
+      </properties>
+    </profile>
+    <!-- The slow tier: the linters, and only the tests with the tag "slow". CI runs it after a plain "mvn verify". -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <synod.phase.format>verify</synod.phase.format>
+        <synod.phase.lint>pre-integration-test</synod.phase.lint>
+        <synod.test.left-out>long</synod.test.left-out>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>slow</groups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A test that is named by -Dtest runs, whichever tier it belongs to. -->
+    <profile>
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <synod.test.left-out>nothing</synod.test.left-out>
       </properties>
     </profile>
     <!--
@@ -744,6 +769,8 @@
       <properties>
         <synod.jar.excludes>nothing</synod.jar.excludes>
         <synod.test.left-out>nothing</synod.test.left-out>
+        <synod.phase.format>verify</synod.phase.format>
+        <synod.phase.lint>pre-integration-test</synod.phase.lint>
         <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
         <synod.phase.documentation>verify</synod.phase.documentation>
       </properties>

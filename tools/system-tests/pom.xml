@@ -266,6 +266,12 @@
 
   <profiles>
     <profile>
+      <id>slow</id>
+      <properties>
+        <synod.tags>slow</synod.tags>
+      </properties>
+    </profile>
+    <profile>
       <id>long</id>
       <activation>
         <property>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.springframework.web.context.WebApplicationContext;
 
 /** The calls of the README, at the application with its own properties. */
 @Timeout(120)
+@Tag("slow")
 class BookingsServerTests {
 
     @TempDir

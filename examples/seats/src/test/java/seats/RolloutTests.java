@@ -17,11 +17,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import seats.v2.Seats;
 
 @Timeout(120)
+@Tag("slow")
 class RolloutTests {
 
     private static final int CALLS_A_STEP = 50;

@@ -32,6 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -440,6 +441,7 @@ class LogFormationTests {
      * log, and no acceptor ever votes with two stores.
      */
     @Test
+    @Tag("slow")
     void noTwoVoteInDifferentLogsAndNoneVotesWithTwoStores() {
         int formed = 0;
         for (int seed = 0; seed < 3_000; seed++) {

@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Erases in random logs with duplicates, gaps, keys and failed appends, and replays those logs. */
@@ -159,6 +160,7 @@ class ErasurePassTests {
     }
 
     @Test
+    @Tag("slow")
     void e3OnlyTheCopiesOfValuesThatStayAreLeftAndAReplayGivesTheSameState() {
         int erasedWhileBuffered = 0;
         for (int seed = 0; seed < 100; seed++) {

@@ -8,9 +8,11 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.PromisePage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proposers broken on purpose: what the paper tests look at must show it, or they would prove nothing. */
+@Tag("slow")
 class MutantTests {
 
     @Test

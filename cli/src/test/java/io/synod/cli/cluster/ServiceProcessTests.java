@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class ServiceProcessTests {
 
     /** What keeps a service from its terminal takes on the service's program, which must not look like its end. */
     @Test
+    @Tag("slow")
     void aProcessThatTakesOnOtherProgramsStaysAlive() throws IOException {
         Path script = Files.writeString(directory.resolve("again.sh"),
                 "[ $1 = 0 ] || exec sh $0 $(($1 - 1)) $2\nread line\n");

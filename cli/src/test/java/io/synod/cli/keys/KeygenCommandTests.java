@@ -14,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class KeygenCommandTests {
 
     @ParameterizedTest
     @CsvSource({"1,2", "1,128", "7,100", "128,255", "200,72", "254,255", "254,1", "255,1", "255,127"})
+    @Tag("slow")
     void stepsOutOfTurnAreRefusedAndChangeNothing(int old, int added) throws IOException {
         Path file = directory.resolve("cluster.keys");
         assertThat(keygen("--file", file.toString(), "--id", String.valueOf(old))).isZero();

@@ -13,9 +13,11 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** F16: whatever bytes come, the reader answers, and does not throw. */
+@Tag("slow")
 class CodecFuzzTests {
 
     private static final int CLUSTER = 77;

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FragmentTests {
@@ -235,6 +236,7 @@ class FragmentTests {
     }
 
     @Test
+    @Tag("slow")
     void bytesSetAsideStayWithinTheBound() {
         long bytesMax = ProtocolLimits.MESSAGE_BYTES_MAX;
         reassembler = new Reassembler(1_000, bytesMax, 1_000);
@@ -272,6 +274,7 @@ class FragmentTests {
 
     /** Whoever takes the largest batch in one of these messages can say it on in each of the others. */
     @Test
+    @Tag("slow")
     void theLargestBatchGoesThroughInEveryMessageThatCarriesItAndALargerOneInNone() {
         for (Message largest : carriersOf(Bytes.wrap(new byte[ProtocolLimits.BATCH_BYTES_MAX]))) {
             List<Message> received = new ArrayList<>();

@@ -41,6 +41,7 @@ import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +184,7 @@ class BackupsTests {
     }
 
     @Test
+    @Tag("slow")
     void aLargeCopyIsReadOnlyForACallerThatNamesIt() throws Exception {
         Path checkpoint = directory.resolve("checkpoints/00000000000000000001.checkpoint");
         try (RandomAccessFile file = new RandomAccessFile(checkpoint.toFile(), "rw")) {

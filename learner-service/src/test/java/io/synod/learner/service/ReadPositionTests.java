@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
@@ -121,6 +122,7 @@ class ReadPositionTests {
     }
 
     @Test
+    @Tag("slow")
     void whereNoAnswerComesInTimeTheProblemSaysWhatWasMissing() {
         HttpResponse<String> silent = position("?wait=50").join();
         assertThat(silent.statusCode()).isEqualTo(503);

@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -370,6 +371,7 @@ class ValueReadsTests {
 
     /** L2: a session that is over for long is not looked for through the whole log while somebody waits. */
     @Test
+    @Tag("slow")
     void aPageLooksAtABoundedPartOfTheLogAndSaysWhereToGoOn() throws Exception {
         LearnerStore store = mock(LearnerStore.class, withSettings().stubOnly());
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0), 1, "theirs"));

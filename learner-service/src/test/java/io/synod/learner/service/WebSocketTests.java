@@ -26,6 +26,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class WebSocketTests {
 
     @ParameterizedTest
     @ValueSource(strings = {JSON, BINARY})
+    @Tag("slow")
     void f22ASubscriberThatStopsReadingHoldsBackNobodyAndGetsEverythingWhenItGoesOn(String form) throws Exception {
         int values = 3_000;
         String large = "x".repeat(8_192);

@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks what an application may do with its own threads, and with those of the JDK, at no cost to the library. */
 @Isolated
 @Timeout(120)
+@Tag("slow")
 class ApplicationThreadsTests {
 
     private static final Duration SOON = Duration.ofSeconds(60);

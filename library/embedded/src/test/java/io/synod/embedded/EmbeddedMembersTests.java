@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,7 @@ class EmbeddedMembersTests {
     }
 
     @Test
+    @Tag("slow")
     void aSingleNodeGrowsToThreeWithItsData() throws Exception {
         try (Members members = new Members(directory, 3)) {
             try (Synod single = EmbeddedSynod.open(members.directory(0))) {
@@ -96,6 +98,7 @@ class EmbeddedMembersTests {
 
     /** With tokens that it has none of, a member is given only what the cluster's key seals. That is all it needs. */
     @Test
+    @Tag("slow")
     void aMemberThatMissedWhatAcceptorsTrimmedCatchesUpByTheKeyAlone() throws Exception {
         Path keys = keys();
         String token = "t".repeat(HttpToken.CHARS_MIN);
@@ -123,6 +126,7 @@ class EmbeddedMembersTests {
     }
 
     @Test
+    @Tag("slow")
     void aMemberWhoseLogHasLostItsBeginningTakesAnObjectsSnapshotFromAnother() throws Exception {
         try (Members members = new Members(directory, 3)) {
             members.start(0, UnaryOperator.identity());

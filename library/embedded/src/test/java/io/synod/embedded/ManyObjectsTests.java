@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects can be added at any time, and in any number. */
 @Timeout(180)
+@Tag("slow")
 class ManyObjectsTests {
 
     private static final Duration SOON = Duration.ofSeconds(60);

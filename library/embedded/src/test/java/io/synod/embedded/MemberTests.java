@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class MemberTests {
     }
 
     @Test
+    @Tag("slow")
     void aWipedMemberSaysSoUntilItHasRejoined() throws Exception {
         try (Members members = new Members(directory, 3)) {
             assertThat(members.start(0, node -> node).member().orElseThrow().status().state())

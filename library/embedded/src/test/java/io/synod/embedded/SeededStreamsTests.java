@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * lie outside the roles, and so outside the simulation: T2 for pages, T6, T9 and T10.
  */
 @Timeout(120)
+@Tag("slow")
 class SeededStreamsTests {
 
     private static final int STREAMS = 12;

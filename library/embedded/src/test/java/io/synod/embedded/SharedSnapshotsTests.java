@@ -27,12 +27,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The snapshots of objects belong to the cluster, although an embedded copy stores them only at its own member. */
 @Timeout(120)
+@Tag("slow")
 class SharedSnapshotsTests {
 
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -28,12 +28,14 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams and consumers meet the learner's disk: its index, its retention, and catch-up from a snapshot. */
 @Timeout(120)
+@Tag("slow")
 class StoredStreamsTests {
 
     private static final int STREAMS = 40;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.springframework.context.support.GenericApplicationContext;
 class ClusterDownTests {
 
     @Test
+    @Tag("slow")
     void everyBeanStartsAndRecovers(@TempDir Path directory) {
         try (InProcessReplicas cluster = new InProcessReplicas(1, directory, Map.of("paxos.client.deadline", "1s"));
                 Synod synod = cluster.connect();

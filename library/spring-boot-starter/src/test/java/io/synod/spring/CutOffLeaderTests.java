@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.springframework.integration.support.leader.LockRegistryLeaderInitiato
 
 /** A process holds a lock, and then reaches nobody. */
 @Timeout(90)
+@Tag("slow")
 class CutOffLeaderTests {
 
     private static final Duration LEASE = Duration.ofSeconds(4);

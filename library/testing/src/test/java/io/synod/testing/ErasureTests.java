@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -100,6 +101,7 @@ class ErasureTests {
     }
 
     @Test
+    @Tag("slow")
     void e5AnErasureWaitsForTheMemberThatIsDown() throws InterruptedException, TimeoutException {
         try (TestCluster cluster = TestCluster.start(3)) {
             Log<String> log = cluster.synod().log(Codec.TEXT);

@@ -22,11 +22,13 @@ import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nothing that goes wrong in a command is silent, or makes a copy answer wrongly. */
 @Timeout(60)
+@Tag("slow")
 class FailingCommandsTests {
 
     private static final Duration SOON = Duration.ofSeconds(30);

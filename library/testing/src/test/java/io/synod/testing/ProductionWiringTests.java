@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +119,7 @@ class ProductionWiringTests {
 
     /** A copy stores its snapshot at its own member, so only the members' exchange can bring it to another member. */
     @Test
+    @Tag("slow")
     void aCopyThatDiffersHealsThroughItsOwnMember() {
         try (TestCluster cluster = TestCluster.start(3)) {
             List<Synod> clients = List.of(cluster.synod(), cluster.connect(), cluster.connect());

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -233,6 +234,7 @@ class VersionsTests {
     static final class SlowToo extends Slow {}
 
     @Test
+    @Tag("slow")
     void anObjectionCountsAlsoBehindABacklog(TestCluster cluster) {
         Replicated<Price> older = cluster.connect().replicate("price", Price.class, new Slow());
         older.call().set(1);

@@ -15,6 +15,7 @@ import io.synod.protocol.message.AcceptorBeacon.Status;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ class ClusterInOneJvmTests {
 
     /** Each acceptor loses what it knew in turn, and what was acknowledged is there all the same (rule S10). */
     @Test
+    @Tag("slow")
     void anAcceptorThatLostItsMemoryRejoinsAndSoDoesTheNextOne() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory,
                 Map.of(NodeType.ACCEPTOR, 3, NodeType.PROPOSER, 1, NodeType.LEARNER, 1), "acceptor.storage=memory",
@@ -88,6 +90,7 @@ class ClusterInOneJvmTests {
 
     /** What the log loses when a learner goes, the learner's successor has (rule M23). */
     @Test
+    @Tag("slow")
     void aNewLearnerBeginsWhereTheLogOfTheOthersDoes() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory,
                 Map.of(NodeType.ACCEPTOR, 1, NodeType.PROPOSER, 1, NodeType.LEARNER, 3), "learner.trim-every=500",

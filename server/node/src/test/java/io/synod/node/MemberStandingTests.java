@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class MemberStandingTests {
     }
 
     @Test
+    @Tag("slow")
     void aRunningReplicaTakesAnotherNameOfItsAddressAndNoOtherAddress() throws Exception {
         try (InProcessCluster cluster = new InProcessCluster(directory, Map.of(NodeType.REPLICA, 3))) {
             cluster.submit(5);

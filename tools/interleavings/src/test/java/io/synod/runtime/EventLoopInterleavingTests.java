@@ -17,9 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mailbox, the side tasks and the hand-over between the two threads of a real loop. */
+@Tag("slow")
 class EventLoopInterleavingTests {
 
     /** A store that has the loop make each commit. */

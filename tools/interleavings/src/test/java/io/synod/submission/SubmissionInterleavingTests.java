@@ -21,9 +21,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each call on its way to a client gets exactly one outcome, and no caller waits for room that is there. */
+@Tag("slow")
 class SubmissionInterleavingTests {
 
     private static final List<Bytes> VALUE = List.of(Bytes.ofUtf8("v"));

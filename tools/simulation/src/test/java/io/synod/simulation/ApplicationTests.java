@@ -20,9 +20,11 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random runs with replicated objects and locks, and the mutants of the library that those runs must catch. */
+@Tag("slow")
 class ApplicationTests {
 
     /** An entry without a timestamp passes the object's last time off as the present. */

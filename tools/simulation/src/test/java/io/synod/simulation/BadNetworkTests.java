@@ -12,6 +12,7 @@ import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Trace;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How fast a closed loop of values gets through a bad network. The checkers of every run verify the rest. */
@@ -70,6 +71,7 @@ class BadNetworkTests {
     }
 
     @Test
+    @Tag("slow")
     void f11LossReorderingAndDuplicationSlowTheLogDownSmoothly() {
         long clean = new Run(0, 0).valuesDecided();
         long doubled = new Run(0, 0.4).valuesDecided();

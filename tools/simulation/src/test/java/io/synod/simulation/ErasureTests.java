@@ -15,12 +15,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random erasures keep the rules E1 to E6, and each mutant of those rules is caught. */
+@Tag("slow")
 class ErasureTests {
 
     private static final int SEEDS = Seeds.shareOf(300);

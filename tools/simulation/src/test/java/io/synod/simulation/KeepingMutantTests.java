@@ -10,11 +10,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random seeds catch the learners that lose replicated objects, each by the rule that it breaks. */
+@Tag("slow")
 class KeepingMutantTests {
 
     private static final int SEEDS_MAX = 100;

@@ -13,6 +13,7 @@ import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.learner.LearnerService;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Learner 1 replaces learner 0. It has the whole log, but cannot reach the snapshot of an object yet (rule M22). */
@@ -68,6 +69,7 @@ class LackedCheckpointsTests {
     }
 
     @Test
+    @Tag("slow")
     void aMutantVouchesWithoutTheSnapshot() {
         assertThatThrownBy(() -> replacing(CheckpointMutants.holdsWithoutCheckpoints()).run(1_200 * MILLIS))
                 .isInstanceOf(RunFailure.class).hasMessageStartingWith("M22");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.protocol.ClusterLayout;
 import io.synod.simulation.option.NetworkOptions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More clients than the seeds draw, so that the leader keeps its batches apart. The checkers verify all outcomes. */
+@Tag("slow")
 class ManyClientsTests {
 
     private static final long MILLIS = DirectedRun.MILLIS;

@@ -9,12 +9,14 @@ import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Who belongs to the cluster changes again and again, while all else goes wrong too. */
+@Tag("slow")
 class MembersTests {
 
     private static final int SEEDS = Seeds.shareOf(60);

@@ -15,6 +15,7 @@ import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -61,6 +62,7 @@ class MissedChangeTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
+    @Tag("slow")
     void aMutantIsCaught(String name, Consumer<Missed> scenario, String rule, Roles mutant) {
         Missed missed = new Missed(mutant);
         assertThatThrownBy(() -> scenario.accept(missed)).isInstanceOf(RunFailure.class).hasMessageStartingWith(rule);

@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The checkers find faults: each way of breaking a rule is caught within a stated number of seeds. */
+@Tag("slow")
 class MutantTests {
 
     /**

@@ -13,6 +13,7 @@ import io.synod.simulation.option.Options;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,6 +56,7 @@ class NarrowPathTests {
     @ParameterizedTest(name = "level {0}, replicas {1}, a path of {2} bytes, {3} values of {4} bytes")
     @CsvSource({"4, true, 1372, 2, 100000", "4, false, 1232, 2, 100000", "4, false, 1372, 100, 30",
             "4, true, 548, 2, 5000", "3, false, 1372, 2, 5000", "2, false, 1372, 2, 100000", "2, true, 1232, 100, 30"})
+    @Tag("slow")
     void valuesPassAndTheSizeReturnsOnceThePathIsWideAgain(int level, boolean replicas, int pathBytes, int outstanding,
             int valueBytes) {
         DirectedRun run = start(level, replicas);

@@ -9,6 +9,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.world.Host;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ class ReadWhileRejoiningTests {
     }
 
     @Test
+    @Tag("slow")
     void anAcceptorThatAnswersWhileItRejoinsIsCaught() {
         assertThatThrownBy(() -> readWhileAnAcceptorRejoins(AcceptorMutants.answersReadsWhileItRejoins()))
                 .isInstanceOf(RunFailure.class).hasMessageStartingWith("M11");

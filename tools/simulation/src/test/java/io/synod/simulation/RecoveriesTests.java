@@ -18,12 +18,14 @@ import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random runs in which new logs begin while hosts of the former logs keep running or hang. */
+@Tag("slow")
 class RecoveriesTests {
 
     private static final int RUNS = Seeds.shareOf(100);

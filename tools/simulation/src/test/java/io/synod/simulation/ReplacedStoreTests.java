@@ -10,6 +10,7 @@ import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.Host;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +37,7 @@ class ReplacedStoreTests {
     }
 
     @Test
+    @Tag("slow")
     void aLeaderThatCountsAnyStoreOfAMembersIdIsCaught() {
         assertThatThrownBy(() -> leaderDiesBeforeTheNewMembersTakeOver(ProposerMutants.countsAnyStoreOfAMembersId()))
                 .isInstanceOf(RunFailure.class).hasMessageContaining("S4");

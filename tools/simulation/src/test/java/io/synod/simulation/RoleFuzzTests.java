@@ -46,10 +46,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No datagram makes a role throw, whatever its messages contradict, and every decoder accepts what a role sends. */
+@Tag("slow")
 class RoleFuzzTests {
 
     static final long INCARNATION = 5;

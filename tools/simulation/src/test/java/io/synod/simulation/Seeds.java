@@ -1,8 +1,8 @@
 package io.synod.simulation;
 
 /**
- * How many of a test's random runs this build makes. The POM sets the share: a part in the first tier, all in the long
- * tier.
+ * How many of a test's random runs this build makes. The POM sets the share: all in the long tier, and otherwise a
+ * part.
  */
 public final class Seeds {
 

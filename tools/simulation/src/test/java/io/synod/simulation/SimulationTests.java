@@ -12,6 +12,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ class SimulationTests {
     private static final int RECOVERIES_SEEDS = Seeds.shareOf(100);
 
     @Test
+    @Tag("slow")
     void nothingGoesWrongInClustersOfEveryKind() {
         Totals totals = SeedRunner.broad().run(1, SEEDS, result -> {});
 
@@ -40,6 +42,7 @@ class SimulationTests {
 
     /** Where bounds are reached all the time, what is refused or dropped must be sent again. */
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereRoomIsTight() {
         SeedRunner tight = new SeedRunner(Mix.TIGHT, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
         assertThat(tight.run(1, TIGHT_SEEDS, result -> {}).failures()).isEmpty();
@@ -47,6 +50,7 @@ class SimulationTests {
 
     /** A learner that never returns does not end progress, however little acceptors store. */
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereALearnerIsGoneForGood() {
         SeedRunner full = new SeedRunner(Mix.FULL, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
         Totals totals = full.run(1, FULL_SEEDS, result -> {});
@@ -58,6 +62,7 @@ class SimulationTests {
      * What a log takes over from one whose acceptors are lost stays as it was, and clients that run on find their way.
      */
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereOtherLogsContinue() {
         SeedRunner recoveries =
                 new SeedRunner(Mix.RECOVERIES, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
@@ -81,6 +86,7 @@ class SimulationTests {
 
     /** A learner whose store is of no use says so and harms no other, and what is decided reaches it in the end. */
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereStoresOfLearnersFail() {
         SeedRunner stores =
                 new SeedRunner(Mix.STORES, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
@@ -98,6 +104,7 @@ class SimulationTests {
      * T8, T11).
      */
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereAppendsHaveConditions() {
         SeedRunner streams =
                 new SeedRunner(Mix.STREAMS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
@@ -112,6 +119,7 @@ class SimulationTests {
 
     @ParameterizedTest
     @EnumSource(Mix.class)
+    @Tag("slow")
     void theSameSeedGivesTheSameTrace(Mix mix) {
         for (long seed = 1; seed <= (Seeds.areAllRun() ? 3 : 1); seed++) {
             Options options = Options.draw(seed, mix);
@@ -131,6 +139,7 @@ class SimulationTests {
     }
 
     @Test
+    @Tag("slow")
     void seedsThatOnceFailedPass() throws IOException {
         for (String line : lines("/seeds-that-once-failed.txt")) {
             String[] words = line.split("\\s+", 3);

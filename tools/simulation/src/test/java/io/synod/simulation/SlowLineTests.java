@@ -7,6 +7,7 @@ import io.synod.runtime.NodeCounters;
 import io.synod.simulation.option.NetworkOptions;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A closed loop of values over lines of 100 Mbit/s with a queue of 256 KB, in datagrams of Ethernet. Progress is
  * demanded while the loss lasts. All times are simulated; the checkers of every run verify the rest.
  */
+@Tag("slow")
 class SlowLineTests {
 
     private static final long MICROS = 1_000;

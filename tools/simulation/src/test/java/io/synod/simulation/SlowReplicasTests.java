@@ -13,6 +13,7 @@ import io.synod.simulation.option.WorkloadOptions;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A closed loop of values at replicas whose lines carry a few Mbit/s or less, and have a queue of 16 KB. A value has a
  * deadline of five seconds, unless a test gives another. All times are simulated; the checkers verify the rest.
  */
+@Tag("slow")
 class SlowReplicasTests {
 
     private static final long MILLIS = DirectedRun.MILLIS;

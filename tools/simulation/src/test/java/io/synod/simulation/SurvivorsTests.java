@@ -11,11 +11,13 @@ import io.synod.runtime.NodeMutants;
 import io.synod.simulation.check.RunFailure;
 import io.synod.simulation.world.Host;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proposers and clients of a former log keep running, or hang, while recoveries begin new logs (rules R1 to R3). */
+@Tag("slow")
 class SurvivorsTests {
 
     private static final ClusterLayout LAYOUT = new ClusterLayout(3, 2, 2, false);

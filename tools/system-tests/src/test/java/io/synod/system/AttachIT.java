@@ -27,7 +27,7 @@ class AttachIT {
     private Path directory;
 
     @Test
-    @Tag(Tags.MAIN_PATH)
+    @Tag(Tags.SLOW)
     void f22AClientThatIsCutOffAndWhoseLearnerRestartsSeesEachValueOnceInOrder() {
         try (ProcessCluster cluster = ProcessCluster.up(directory)) {
             Feed feed = Feed.start(cluster.synod());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The example of {@code library/testing/README.md}: what the test of an application may look like. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag(Tags.CONTAINERS)
-@Tag(Tags.MAIN_PATH)
+@Tag(Tags.SLOW)
 @Isolated("building images takes the processors")
 class ExampleIT {
 

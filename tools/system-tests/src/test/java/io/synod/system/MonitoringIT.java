@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  * a cluster under load.
  */
 @Tag(Tags.CONSOLE)
-@Tag(Tags.MAIN_PATH)
+@Tag(Tags.SLOW)
 @Isolated("its queries need timely scrapes")
 class MonitoringIT {
 

@@ -42,7 +42,7 @@ class PowerCutIT {
     }
 
     @Test
-    @Tag(Tags.MAIN_PATH)
+    @Tag(Tags.SLOW)
     void nothingThatWasAcknowledgedIsLost() {
         new PowerCuts(new EmbeddedCluster(directory), directory, SEED).run(SHORT);
     }

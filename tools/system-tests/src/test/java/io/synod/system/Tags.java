@@ -8,6 +8,8 @@ final class Tags {
 
     /** The first tier: one way through each thing that every user does. Its time counts against that of every build. */
     static final String MAIN_PATH = "main-path";
+    /** The slow tier, which CI runs after the first. A system test with neither tag belongs to the long tier. */
+    static final String SLOW = "slow";
 
     /** Submitting and reading over HTTP and WebSockets, and their errors. */
     static final String API = "api";

@@ -17,7 +17,7 @@ class TagsTests {
 
     private static List<String> areasOf(Class<?> test) {
         return Stream.of(test.getAnnotationsByType(Tag.class)).map(Tag::value)
-                .filter(tag -> !tag.equals(Tags.MAIN_PATH)).toList();
+                .filter(tag -> !tag.equals(Tags.MAIN_PATH) && !tag.equals(Tags.SLOW)).toList();
     }
 
     @Test

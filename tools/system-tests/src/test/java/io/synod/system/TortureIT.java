@@ -29,7 +29,7 @@ class TortureIT {
 
     /** Replicas are the shape with the fewest processes that has all doors. */
     @Test
-    @Tag(Tags.MAIN_PATH)
+    @Tag(Tags.SLOW)
     void nothingIsLostOrDoubledWithASeedThatIsAlwaysTheSame() throws Exception {
         torture(new Synod(directory), "replicas", "0.25", SHORT_SEED);
     }

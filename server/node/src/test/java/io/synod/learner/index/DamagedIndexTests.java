@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.rocksdb.RocksDBException;
 
 /** A flipped bit in the files of an index never hides a value. */
 @Timeout(120)
+@Tag("slow")
 class DamagedIndexTests {
 
     private static final int INSTANCES = 40_000;

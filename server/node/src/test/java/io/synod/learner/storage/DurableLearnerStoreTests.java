@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -160,6 +161,7 @@ class DurableLearnerStoreTests {
 
     /** S12, L2: what goes, goes from the low end, up to a snapshot, and the first that is left is told. */
     @Test
+    @Tag("slow")
     void retentionDropsTheOldestInstancesUpToASnapshot() {
         Retention retention = new Retention(100, Long.MAX_VALUE, Long.MAX_VALUE);
         try (StoreRig rig = StoreRig.open(directory(), retention)) {
@@ -349,6 +351,7 @@ class DurableLearnerStoreTests {
 
     /** F21: whenever the process dies, the next start finds one complete state or another. */
     @Test
+    @Tag("slow")
     void aKillInTheMiddleOfSnapshotsAndRetentionLeavesAStateThatIsComplete() {
         Retention retention = new Retention(50, Long.MAX_VALUE, Long.MAX_VALUE);
         try (StoreRig rig = StoreRig.open(directory(), retention)) {

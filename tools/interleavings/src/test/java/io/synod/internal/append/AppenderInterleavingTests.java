@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The application's callbacks run once and one at a time, and each value gets its outcome, also during a close. */
+@Tag("slow")
 class AppenderInterleavingTests {
 
     /** A callback that counts its runs, and notices when two of them overlap. */

@@ -10,9 +10,11 @@ import io.synod.protocol.LogId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The calls of a replicated object while its copy becomes ready, changes its log, or stops. */
+@Tag("slow")
 class CopyCallsInterleavingTests {
 
     private static final LogId FORMER = new LogId(1);

@@ -12,9 +12,11 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No reader of the delivered log misses an instance, or the end of the log. */
+@Tag("slow")
 class LogWatchInterleavingTests {
 
     private static final long LONG = TimeUnit.DAYS.toNanos(1);
