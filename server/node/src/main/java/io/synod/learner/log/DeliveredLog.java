@@ -9,6 +9,8 @@ import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.MemoryLearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.learner.storage.RecordWindow;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.problem.ProblemType;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -319,7 +321,7 @@ public final class DeliveredLog {
      *
      * @throws PositionGoneException if it is not retained any more
      * @throws RecordDamagedException if it is retained and cannot be read
-     * @throws IllegalStateException if it is retained, and the node has closed its store
+     * @throws ProblemException if it is retained, and the node has closed its store
      */
     public @Nullable Delivered get(long instance) {
         if (instance > last) {
@@ -328,7 +330,8 @@ public final class DeliveredLog {
         Delivered delivered = find(instance);
         if (delivered == null && closing && instance >= first()) {
             // A reader that is told that its position is gone would not come back after the restart.
-            throw new IllegalStateException("instance " + instance + " cannot be read, since the node has ended");
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "instance " + instance + " cannot be read, since the node has ended");
         }
         if (delivered == null) {
             throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest());

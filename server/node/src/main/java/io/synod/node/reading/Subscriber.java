@@ -6,6 +6,7 @@ import io.synod.learner.log.LogWatch;
 import io.synod.learner.log.PositionGoneException;
 import io.synod.learner.storage.RecordDamagedException;
 import io.synod.logging.Logger;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -112,7 +113,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             SubscriptionEnd end = follow();
             close(end.kind().code(), end.reason());
             return end;
-        } catch (IOException | UncheckedIOException | IllegalStateException e) {
+        } catch (IOException | UncheckedIOException | IllegalStateException | ProblemException e) {
             // Also where the client has gone, so that there is nobody to be told.
             LOG.debug("Subscriber {} is gone: {}", socket.id(), e.toString());
             close(SubscriptionEnd.Kind.FAILED.code(), "");

@@ -14,6 +14,7 @@ import io.synod.learner.storage.Checkpoints;
 import io.synod.learner.storage.LearnerStore;
 import io.synod.learner.storage.MemoryLearnerStore;
 import io.synod.learner.storage.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -190,7 +191,8 @@ class DeliveredLogTests {
         assertThat(log.get(1)).isNotNull();
         store.close();
         assertThat(log.retainedBytes()).isZero();
-        assertThatThrownBy(() -> log.get(1)).hasMessageContaining("the node has ended");
+        assertThatThrownBy(() -> log.get(1)).hasMessageContaining("the node has ended")
+                .isInstanceOfSatisfying(ProblemException.class, problem -> assertThat(problem.status()).isEqualTo(503));
     }
 
     @Test
