@@ -102,19 +102,18 @@
     <!-- Profiles turn these steps on and off by their phase. Maven does not even fetch the plugin of a step in no phase. -->
     <synod.phase.bill-of-materials>none</synod.phase.bill-of-materials>
     <synod.phase.documentation>none</synod.phase.documentation>
-    <synod.phase.format>none</synod.phase.format>
+    <synod.phase.rules>none</synod.phase.rules>
     <synod.phase.lint>none</synod.phase.lint>
     <!-- Unit tests with these tags are left to the profiles of the same names. -->
     <synod.test.left-out>slow,long</synod.test.left-out>
     <!-- What tests print goes to target/*-reports/*-output.txt. The console gets the failures, and the sum of each module. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
     <synod.test.forks>1</synod.test.forks>
     <!-- The unit tests of most modules end before C2 would pay, and it would take the processor from the module beside them. -->
     <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
     <!-- Tests that run for long enough use C2, which takes less time if it inlines as little as it does in the services. -->
     <synod.test.little-inlining>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.little-inlining>
-    <synod.test.jvm-args>-Xms512m -Xmx1g -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
+    <synod.test.jvm-args>-Xms512m -Xmx1g -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
     <uplot.version>1.6.24</uplot.version>
   </properties>
 
@@ -359,6 +358,10 @@
           <configuration>
             <forkCount>${synod.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
+            <!-- This reporter prints two lines for each class, and keeps nothing that the XML reports lack. -->
+            <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <excludedGroups>${synod.test.left-out}</excludedGroups>
             <useModulePath>false</useModulePath>
             <argLine>${synod.test.jvm-args} ${synod.test.jit-args}</argLine>
@@ -552,6 +555,7 @@
           </execution>
           <execution>
             <id>build-rules</id>
+            <phase>${synod.phase.rules}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -600,7 +604,7 @@
         <executions>
           <execution>
             <id>format-check</id>
-            <phase>${synod.phase.format}</phase>
+            <phase>${synod.phase.rules}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -657,16 +661,6 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>build-rules</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
               <execution>
@@ -719,7 +713,7 @@
     <profile>
       <id>slow</id>
       <properties>
-        <synod.phase.format>verify</synod.phase.format>
+        <synod.phase.rules>verify</synod.phase.rules>
         <synod.phase.lint>pre-integration-test</synod.phase.lint>
         <synod.test.left-out>long</synod.test.left-out>
       </properties>
@@ -769,7 +763,7 @@
       <properties>
         <synod.jar.excludes>nothing</synod.jar.excludes>
         <synod.test.left-out>nothing</synod.test.left-out>
-        <synod.phase.format>verify</synod.phase.format>
+        <synod.phase.rules>verify</synod.phase.rules>
         <synod.phase.lint>pre-integration-test</synod.phase.lint>
         <synod.phase.bill-of-materials>prepare-package</synod.phase.bill-of-materials>
         <synod.phase.documentation>verify</synod.phase.documentation>

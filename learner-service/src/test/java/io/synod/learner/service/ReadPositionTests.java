@@ -35,6 +35,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** The whole service; what acceptors say is put into its learner. */
 @Timeout(60)
+@Tag("slow")
 class ReadPositionTests {
 
     private static final LogId LOG = new LogId(0xABC);
@@ -122,7 +123,6 @@ class ReadPositionTests {
     }
 
     @Test
-    @Tag("slow")
     void whereNoAnswerComesInTimeTheProblemSaysWhatWasMissing() {
         HttpResponse<String> silent = position("?wait=50").join();
         assertThat(silent.statusCode()).isEqualTo(503);

@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.mockito.ArgumentCaptor;
@@ -46,6 +47,7 @@ import org.springframework.web.socket.WebSocketSession;
 
 /** What a subscriber does whose client does not. */
 @Timeout(30)
+@Tag("slow")
 class SubscriberTests {
 
     private final DeliveredLog log = new DeliveredLog(8, 1_000_000);

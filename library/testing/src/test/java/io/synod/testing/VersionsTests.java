@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @SynodTest
 @SuppressWarnings("SameNameButDifferent") // versions of one type
+@Tag("slow")
 class VersionsTests {
 
     interface First {
@@ -234,7 +235,6 @@ class VersionsTests {
     static final class SlowToo extends Slow {}
 
     @Test
-    @Tag("slow")
     void anObjectionCountsAlsoBehindABacklog(TestCluster cluster) {
         Replicated<Price> older = cluster.connect().replicate("price", Price.class, new Slow());
         older.call().set(1);

@@ -133,6 +133,7 @@ class SimulationTests {
     }
 
     @Test
+    @Tag("slow")
     void otherSeedsGiveOtherTraces() {
         assertThat(Simulation.run(Options.draw(1, Mix.BROAD)).traceHash())
                 .isNotEqualTo(Simulation.run(Options.draw(2, Mix.BROAD)).traceHash());

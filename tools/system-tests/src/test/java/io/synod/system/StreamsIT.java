@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Streams, conditions and consumers as curl and the command line use them, and through a backup. */
-@Tag(Tags.MAIN_PATH)
+@Tag(Tags.SLOW)
 @Tag(Tags.API)
 class StreamsIT {
 

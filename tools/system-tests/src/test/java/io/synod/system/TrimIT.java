@@ -51,7 +51,7 @@ class TrimIT {
 
         @Test
         @Order(1)
-        @Tag(Tags.MAIN_PATH)
+        @Tag(Tags.SLOW)
         void aTrimIsRefusedUntilAllLearnersHoldTheInstance() {
             Feed feed = Feed.start(cluster.synod(), "-o", "64");
             feed.write(2_000);

@@ -134,11 +134,11 @@ final class ValueLines {
         void writeOfOneLog(LogWatch.Follower follower) throws IOException, InterruptedException {
             try {
                 write(follower);
-            } catch (ProblemException otherLog) {
+            } catch (ProblemException refusal) {
                 if (out == null) {
-                    throw otherLog;
+                    throw refusal;
                 }
-                writeProblem(otherLog);
+                writeProblem(refusal);
             }
         }
 

@@ -192,7 +192,8 @@ class DeliveredLogTests {
         store.close();
         assertThat(log.retainedBytes()).isZero();
         assertThatThrownBy(() -> log.get(1)).hasMessageContaining("the node has ended")
-                .isInstanceOfSatisfying(ProblemException.class, problem -> assertThat(problem.status()).isEqualTo(503));
+                .isInstanceOfSatisfying(ProblemException.class,
+                        problem -> assertThat(problem.status()).isEqualTo(503));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * {@code protocol <- role <- link <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first
  * two.
  */
+@Tag("slow")
 class ArchitectureTests {
 
     private static final JavaClasses COMMON =

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 /** Checks what modules may bring along, by their POMs and their compiled classes. */
+@Tag("slow")
 class ModulesTests {
 
     private static final Path ROOT = Path.of(System.getProperty("synod.root"));

@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What applications compile against is what {@code public-api.txt} lists: a line that goes or changes breaks one of
  * them. With {@code -Dsynod.api.rewrite=true} the list is written again.
  */
+@Tag("slow")
 class PublicApiTests {
 
     private static final Path LIST = Path.of("src", "test", "resources", "public-api.txt");

@@ -10,11 +10,13 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Some records of the protocol write out {@code equals}, so the compiler would not add a new component to that method.
  */
+@Tag("slow")
 class RecordsTests {
 
     @Test

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Keeps threads, clocks and I/O out of the state machines around the Paxos roles, and out of all of the project's
  * classes that those machines use, so that the simulation can run them.
  */
+@Tag("slow")
 class StateMachinesTests {
 
     private static final JavaClasses PRODUCT = new ClassFileImporter()
