@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that was told of the end of its log stays out of that log, with nobody to tell it again (rule R4). */
-class EndedLogTests {
+class EndedLogNotesTests {
 
     private static final List<String> LEFT_OUT = List.of("replica-1", "replica-2");
 
@@ -85,6 +85,7 @@ class EndedLogTests {
             cluster.start("acceptor-0", newLog);
             until(() -> Files.exists(directory.resolve("learner-0/learner/store/ended-" + end.log())));
             cluster.stop("acceptor-0");
+            cluster.stop("proposer-0");
 
             cluster.stop("learner-0");
             cluster.start("learner-0");
@@ -93,6 +94,7 @@ class EndedLogTests {
             cluster.stop("learner-0");
             cluster.start("acceptor-0", newLog);
             cluster.start("learner-0", newLog);
+            cluster.start("proposer-0");
             cluster.start("client-0");
             cluster.submit(5);
             assertThat(cluster.read("learner-0")).isEqualTo(cluster.submitted());
