@@ -142,11 +142,11 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void seedsThatOnceFailedPass() throws IOException {
-        for (String line : lines("/seeds-that-once-failed.txt")) {
+        lines("/seeds-that-once-failed.txt").parallelStream().forEach(line -> {
             String[] words = line.split("\\s+", 3);
             Options options = Options.draw(Long.parseLong(words[1]), Mix.valueOf(words[0]));
             assertThat(Simulation.run(options).failure()).as(line).isNull();
-        }
+        });
     }
 
     private static List<String> lines(String resource) throws IOException {
