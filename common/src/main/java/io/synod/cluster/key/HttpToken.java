@@ -6,13 +6,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One entry of {@code paxos.security.tokens}. The entry has the form {@code NAME:ROLE:HASH}, and grants a role to the
  * holder of an HTTP bearer token. A configuration never contains the token itself, but only its SHA-256, in hexadecimal
- * or Base64.
+ * or Base64. The words of a {@link Grant} may follow, separated by spaces. Those words have colons, so a release that
+ * knows no grants refuses the entry, and does not take it for an unlimited one.
  *
  * <p>A fast hash is the right choice here. A slow hash (bcrypt, Argon2) makes guessing expensive, which matters for
  * passwords because people choose them from a small set. A token is 32 random bytes, so even the fastest guessing
@@ -22,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param name the owner of the token, as the audit log shows it
  * @param role what the token allows
  * @param hash the SHA-256 of the token's characters
+ * @param grant the names that the token may use
  */
-public record HttpToken(String name, HttpRole role, byte[] hash) {
+public record HttpToken(String name, HttpRole role, byte[] hash, Grant grant) {
 
     /**
      * The minimum length of a token, in characters. This is the length of 32 bytes in URL-safe Base64 without padding.
@@ -33,7 +36,20 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
     public static final int CHARS_MAX = 512;
 
     private static final int HASH_BYTES = 32;
+    private static final Pattern BEFORE_RIGHTS = Pattern.compile("^([^:]*:[^:]*:\\S+)\\s+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    /** Makes the entry of a token that may use all names. */
+    public HttpToken(String name, HttpRole role, byte[] hash) {
+        this(name, role, hash, Grant.ALL);
+    }
+
+    /** @throws IllegalArgumentException if the grant has a right to write, which the role could never use */
+    public HttpToken {
+        if (role == HttpRole.READER && grant.isLimited() && grant.allowsWriting()) {
+            throw new IllegalArgumentException("a right to write takes the role submitter or operator");
+        }
+    }
 
     /**
      * Reads an entry.
@@ -43,7 +59,8 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
      *     have put the token there by mistake
      */
     public static HttpToken parse(String property, String text) {
-        String[] parts = text.strip().split(":", -1);
+        String[] entryAndRights = BEFORE_RIGHTS.matcher(text.strip()).replaceFirst("$1\n").split("\n", 2);
+        String[] parts = entryAndRights[0].split(":", -1);
         if (parts.length != 3) {
             throw wrong(property, "(" + parts.length + " parts)", "must be NAME:ROLE:HASH");
         }
@@ -62,7 +79,12 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
                     "the hash, the third part, must be a SHA-256, 64 digits in hexadecimal or 44 characters of"
                             + " Base64 ('synod token NAME ROLE' makes a token and its entry)");
         }
-        return new HttpToken(parts[0], role, hash);
+        try {
+            return new HttpToken(parts[0], role, hash, entryAndRights.length == 1 ? Grant.ALL
+                    : Grant.parse(List.of(entryAndRights[1].split("\\s+", -1))));
+        } catch (IllegalArgumentException e) {
+            throw wrong(property, parts[0] + ":" + parts[1] + ":...", String.valueOf(e.getMessage()));
+        }
     }
 
     private static ConfigurationException wrong(String property, String shown, String wanted) {
@@ -100,6 +122,7 @@ public record HttpToken(String name, HttpRole role, byte[] hash) {
 
     /** Returns the entry as it is written in a configuration, with the hash in hexadecimal. */
     public String entry() {
-        return name + ":" + role.label() + ":" + HexFormat.of().formatHex(hash);
+        return name + ":" + role.label() + ":" + HexFormat.of().formatHex(hash)
+                + (grant.isLimited() ? " " + grant : "");
     }
 }

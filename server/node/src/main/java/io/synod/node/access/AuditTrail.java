@@ -77,7 +77,7 @@ public final class AuditTrail {
 
     private static String who(Request request) {
         Caller caller = request.caller();
-        return "who=" + (caller == null ? "anonymous" : caller.name())
+        return "who=" + (caller == null ? "anonymous" : printable(caller.name()).replace(' ', '?'))
                 + " role=" + (caller == null ? "none" : caller.role().label())
                 + " from=" + printable(request.address()).replace(' ', '?')
                 + " method=" + printable(request.method())

@@ -1,18 +1,45 @@
 package io.synod.node.access;
 
+import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import java.security.Principal;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Who calls, as a token or a ticket says.
+ * Who calls, as a token or a ticket says. Callers with the same name and rights are equal. Thread-safe.
  *
  * @param name the token's name
- * @param role what it allows
+ * @param role the calls that the token allows
+ * @param grant the names that the token may use in those calls
+ * @param validity answers {@link #isValid}, quickly and on any thread
  */
-public record Caller(String name, HttpRole role) implements Principal {
+public record Caller(String name, HttpRole role, Grant grant, BooleanSupplier validity) implements Principal {
+
+    /** Makes a caller who may use all names, and whose token never ends. */
+    public Caller(String name, HttpRole role) {
+        this(name, role, Grant.ALL, () -> true);
+    }
+
+    /** Returns false once the token is withdrawn, changed or expired. */
+    public boolean isValid() {
+        return validity.getAsBoolean();
+    }
 
     @Override
     public String getName() {
         return name;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Caller caller && name.equals(caller.name) && role == caller.role
+                && grant.equals(caller.grant);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, role, grant);
     }
 }

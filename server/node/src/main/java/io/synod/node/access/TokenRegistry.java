@@ -9,21 +9,28 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tokens in force. Where some stand in a file it is looked at again at most once a second, when a token is
- * presented; a file that is gone or wrong leaves in force what was, and the log says so. Thread-safe.
+ * presented or watched; a file that is gone or wrong leaves in force what was, and the log says so. Thread-safe.
  */
 public final class TokenRegistry {
 
     private static final Logger log = Logger.of(TokenRegistry.class);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Read(byte @Nullable [] file, List<HttpToken> tokens) {}
+    private record Read(byte @Nullable [] file, List<HttpToken> tokens, Set<String> entries) {
+
+        Read(byte @Nullable [] file, List<HttpToken> tokens) {
+            this(file, tokens, tokens.stream().map(HttpToken::entry).collect(Collectors.toUnmodifiableSet()));
+        }
+    }
 
     private final PropertyValues properties;
     private final @Nullable Path file;
@@ -47,7 +54,7 @@ public final class TokenRegistry {
 
     /** Returns whom a token is of; null if it is none. It takes as long whether it is the first, the last or none. */
     public @Nullable Caller find(String presented) {
-        List<HttpToken> tokens = current();
+        List<HttpToken> tokens = current().tokens();
         if (presented.length() < HttpToken.CHARS_MIN || presented.length() > HttpToken.CHARS_MAX) {
             return null;
         }
@@ -58,16 +65,20 @@ public final class TokenRegistry {
                 found = token;
             }
         }
-        return found == null ? null : new Caller(found.name(), found.role());
+        if (found == null) {
+            return null;
+        }
+        String entry = found.entry();
+        return new Caller(found.name(), found.role(), found.grant(), () -> current().entries().contains(entry));
     }
 
-    private List<HttpToken> current() {
+    private Read current() {
         long now = nanoTime.getAsLong();
         long looked = lookedNanos.get();
         if (file != null && now - looked >= LOOK_NANOS && lookedNanos.compareAndSet(looked, now)) {
             look(file);
         }
-        return last.tokens();
+        return last;
     }
 
     private void look(Path path) {

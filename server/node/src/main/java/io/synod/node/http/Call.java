@@ -3,6 +3,7 @@ package io.synod.node.http;
 import io.synod.answer.ProblemType;
 import io.synod.cluster.key.HttpRole;
 import io.synod.protocol.RoleType;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -51,6 +52,12 @@ public final class Call {
     /** The text frames of a WebSocket; {@code taken} is null if the server takes none. */
     public record Frames(@Nullable Class<?> taken, Class<?> sent) {}
 
+    /** Holds a request against the grant of a limited token, by {@link Request#rights}. */
+    @FunctionalInterface
+    public interface GrantCheck {
+        void check(Request request) throws IOException;
+    }
+
     private final String method;
     private final String path;
     private final String id;
@@ -61,6 +68,7 @@ public final class Call {
     private List<RoleType> roles = List.of();
     private @Nullable HttpRole right;
     private Predicate<Request> allowsSubmitter = request -> false;
+    private @Nullable GrantCheck grantCheck;
     private @Nullable String description;
     private @Nullable String curl;
     private @Nullable Content body;
@@ -75,7 +83,8 @@ public final class Call {
 
     /**
      * Begins an entry. Unless the entry says otherwise, every node serves the call. A read takes the role reader. Any
-     * other call takes the role operator and is written to the audit log.
+     * other call takes the role operator and is written to the audit log. A token that is limited to prefixes is
+     * refused.
      *
      * @param path may end in a parameter: {@code {name}} is one segment, and {@code {name...}} is the rest of the path
      * @param id the operation id, which generated clients take as the name of a method
@@ -120,6 +129,27 @@ public final class Call {
     public Call allowsSubmitterIf(Predicate<Request> condition) {
         allowsSubmitter = condition;
         return this;
+    }
+
+    /** A limited token may make the requests that pass a check. The guard runs the check, which reads no body. */
+    public Call limitedBy(GrantCheck check) {
+        grantCheck = check;
+        return this;
+    }
+
+    /** A limited token may make the call, because the handler checks the body or the frames, or filters the answer. */
+    public Call limitedByHandler() {
+        return limitedBy(request -> {});
+    }
+
+    /** A limited token may make the call, because the call neither takes nor shows a name or a value. */
+    public Call revealsNoNames() {
+        return limitedBy(request -> {});
+    }
+
+    /** Returns null if the call is refused to limited tokens. */
+    public @Nullable GrantCheck grantCheck() {
+        return grantCheck;
     }
 
     /** The call takes no token. */

@@ -7,7 +7,10 @@ import io.synod.node.access.FailedTries;
 import io.synod.node.access.HostNames;
 import io.synod.node.access.Tickets;
 import io.synod.node.access.TokenRegistry;
+import io.synod.node.access.TokenVerifier;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.problem.ProblemException;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Collection;
@@ -35,12 +38,14 @@ public final class Guard {
     private static final String SCHEME = "bearer ";
     private static final String CHALLENGE = "WWW-Authenticate";
     private static final String REALM = "Bearer realm=\"synod\"";
+    private static final String INVALID_TOKEN = REALM + ", error=\"invalid_token\"";
     private static final int TOO_MANY_REQUESTS = 429;
     /** Servers disagree on what these spellings mean, so the guard might judge another path than the one served. */
     private static final Pattern AMBIGUOUS_PATH =
             Pattern.compile("//|/\\.\\.?(/|$)|[;\\\\]|%(2e|2f|3b|5c|25|00|0a|0d)", Pattern.CASE_INSENSITIVE);
 
     private final @Nullable TokenRegistry tokens;
+    private final @Nullable TokenVerifier verifier;
     /** Whether anyone who reaches the port may make every call. */
     private final boolean open;
     /** Whether a call whose answer is sealed takes no token. */
@@ -51,8 +56,9 @@ public final class Guard {
     private final Tickets tickets = new Tickets(System::nanoTime);
     private final FailedTries tries = new FailedTries();
 
-    private Guard(@Nullable TokenRegistry tokens, boolean open, boolean keySuffices, @Nullable Set<String> origins,
-            Collection<String> ownHosts) {
+    private Guard(@Nullable TokenRegistry tokens, @Nullable TokenVerifier verifier, boolean open, boolean keySuffices,
+            @Nullable Set<String> origins, Collection<String> ownHosts) {
+        this.verifier = verifier;
         this.tokens = tokens;
         this.open = open;
         this.keySuffices = keySuffices;
@@ -70,7 +76,16 @@ public final class Guard {
      * @param ownHosts the names by which the nodes of the cluster are called
      */
     public static Guard ofService(@Nullable TokenRegistry tokens, List<String> origins, Collection<String> ownHosts) {
-        return new Guard(tokens, tokens == null, false, Set.copyOf(origins),
+        return ofService(tokens, null, origins, ownHosts);
+    }
+
+    /**
+     * Makes the guard of a service that may take a second kind of token. Anyone may make every call only if both
+     * {@code tokens} and {@code verifier} are null.
+     */
+    public static Guard ofService(@Nullable TokenRegistry tokens, @Nullable TokenVerifier verifier,
+            List<String> origins, Collection<String> ownHosts) {
+        return new Guard(tokens, verifier, tokens == null && verifier == null, false, Set.copyOf(origins),
                 Stream.concat(origins.stream().map(Guard::hostOf), ownHosts.stream()).toList());
     }
 
@@ -84,7 +99,7 @@ public final class Guard {
      */
     public static Guard ofEmbedded(@Nullable TokenRegistry tokens, boolean open, boolean hasKey,
             Collection<String> ownHosts) {
-        return new Guard(tokens, open, hasKey, null, ownHosts);
+        return new Guard(tokens, null, open, hasKey, null, ownHosts);
     }
 
     private static String hostOf(String origin) {
@@ -139,8 +154,8 @@ public final class Guard {
         return call != null && call.frames() != null;
     }
 
-    /** Notes in a request who made it, and refuses the request unless that caller has the role that it takes. */
-    void requireRight(Request request) {
+    /** Notes in a request who made it, and refuses the request unless that caller has the rights that it takes. */
+    void requireRight(Request request) throws IOException {
         if (open) {
             return;
         }
@@ -149,11 +164,16 @@ public final class Guard {
             throw ProblemException.badRequest("the request was rejected: a path must have no empty segment, no '.' or"
                     + " '..', no semicolon or backslash, and no encoded dot, slash, percent sign or line break");
         }
-        Caller caller = tokens == null ? null : identify(request, tokens);
+        boolean knowsNone = tokens == null && verifier == null;
+        Caller caller = knowsNone ? null : identify(request);
         request.madeBy(caller);
         Call call = request.call();
         HttpRole needed = call == null ? Call.usualRight(exchange.method()) : call.rightFor(request);
-        if (needed == null || (caller != null && caller.role().includes(needed))) {
+        if (needed == null) {
+            return;
+        }
+        if (caller != null && caller.role().includes(needed)) {
+            requireGrant(request);
             return;
         }
         if (caller == null && keySuffices && call != null && call.isSealed()) {
@@ -166,7 +186,7 @@ public final class Guard {
             exchange.setHeader(CHALLENGE, REALM);
             throw new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.NO_TOKEN,
                     takes + "a token of the role " + needed.label()
-                            + (tokens == null ? ", and this member knows none: tokensFile(...) names them"
+                            + (knowsNone ? ", and this member knows none: tokensFile(...) names them"
                                     : ", as 'Authorization: Bearer TOKEN'"));
         }
         exchange.setHeader(CHALLENGE, REALM + ", error=\"insufficient_scope\", scope=\"" + needed.label() + "\"");
@@ -174,17 +194,31 @@ public final class Guard {
                 + caller.name() + " has the role " + caller.role().label());
     }
 
+    private static void requireGrant(Request request) throws IOException {
+        if (!request.rights().isLimited()) {
+            return;
+        }
+        Call call = request.call();
+        Call.GrantCheck check = call == null ? null : call.grantCheck();
+        if (check == null) {
+            request.rights().requireUnlimited(
+                    "call " + request.exchange().method() + " " + Request.shortened(request.rawPath()));
+        } else {
+            check.check(request);
+        }
+    }
+
     /**
      * Returns whose token or ticket a request shows; null if it shows neither. A wrong token is refused even where
      * none is needed. A right token is taken whatever others have tried from the same address, which may be a proxy's.
      */
-    private @Nullable Caller identify(Request request, TokenRegistry known) {
+    private @Nullable Caller identify(Request request) {
         Exchange exchange = request.exchange();
         String header = exchange.requestHeader("Authorization");
         Caller caller;
         if (header != null) {
             caller = header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-                    ? known.find(header.substring(SCHEME.length()).strip()) : null;
+                    ? find(header.substring(SCHEME.length()).strip(), exchange) : null;
         } else {
             String[] ticket = isWebSocket(request) && asksForWebSocket(exchange) ? request.query().get("ticket") : null;
             if (ticket == null) {
@@ -195,7 +229,24 @@ public final class Guard {
         if (caller == null) {
             throw wrongToken(exchange, header == null);
         }
+        if (!caller.isValid()) {
+            exchange.setHeader(CHALLENGE, INVALID_TOKEN);
+            throw TokenWatch.problem();
+        }
         return caller;
+    }
+
+    /** A refusal by the verifier is no failed try, since many clients behind one proxy may have expired tokens. */
+    private @Nullable Caller find(String token, Exchange exchange) {
+        Caller listed = tokens == null ? null : tokens.find(token);
+        try {
+            return listed != null || verifier == null ? listed : verifier.verify(token);
+        } catch (ProblemException e) {
+            if (e.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+                exchange.setHeader(CHALLENGE, INVALID_TOKEN);
+            }
+            throw e;
+        }
     }
 
     static boolean asksForWebSocket(Exchange exchange) {
@@ -208,13 +259,14 @@ public final class Guard {
                     "too many wrong tokens came from your address, and this token is wrong too: wait for a second");
         }
         tries.failed(exchange.source(), System.nanoTime());
-        exchange.setHeader(CHALLENGE, REALM + ", error=\"invalid_token\"");
+        exchange.setHeader(CHALLENGE, INVALID_TOKEN);
         return isTicket
                 ? new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.WRONG_TICKET,
                         "the ticket is not known here, was used already, or is older than " + Tickets.SECONDS
                                 + " s; POST /api/tickets gives another")
                 : new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.WRONG_TOKEN,
-                        "the token is not known here; it must be one of paxos.security.tokens, as 'Bearer TOKEN'");
+                        "the token is not known here; it must be " + (verifier == null ? "" : "a JWT or ")
+                                + "one of paxos.security.tokens, as 'Bearer TOKEN'");
     }
 
     private static ProblemException forbidden(ProblemType type, String detail) {

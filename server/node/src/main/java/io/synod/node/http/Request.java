@@ -2,6 +2,7 @@ package io.synod.node.http;
 
 import io.synod.answer.ProblemType;
 import io.synod.node.access.Caller;
+import io.synod.node.access.Rights;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.schema.RecordJson;
 import java.io.ByteArrayInputStream;
@@ -69,6 +70,11 @@ public final class Request {
     /** Returns whose token or ticket the request shows; null if it shows none, or no tokens are in force. */
     public @Nullable Caller caller() {
         return caller;
+    }
+
+    /** Returns what the caller may read and write. */
+    public Rights rights() {
+        return Rights.of(caller);
     }
 
     void madeBy(@Nullable Caller known) {

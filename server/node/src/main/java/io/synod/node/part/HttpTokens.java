@@ -114,7 +114,13 @@ public final class HttpTokens {
             for (int i = 0; i < lines.size(); i++) {
                 String line = lines.get(i).replaceFirst("#.*", "").strip();
                 if (!line.isEmpty()) {
-                    add(tokens, TOKENS_FILE + " (line " + (i + 1) + ")", line);
+                    String place = TOKENS_FILE + " (line " + (i + 1) + ")";
+                    add(tokens, place, line);
+                    // A prefix that a comment cuts short would grant more than its author meant.
+                    if (tokens.getLast().grant().isLimited() && lines.get(i).strip().startsWith(line + "#")) {
+                        throw new ConfigurationException(place, tokens.getLast().name() + ":...",
+                                "a # follows a right; write %23 in a prefix, or a space before a comment");
+                    }
                 }
             }
         }
