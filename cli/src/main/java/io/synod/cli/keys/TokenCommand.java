@@ -3,12 +3,15 @@ package io.synod.cli.keys;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
+import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.ConfigurationException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,6 +47,12 @@ public final class TokenCommand implements Callable<Integer> {
             description = "reader (may read), submitter (may also submit) or operator (may do everything).")
     private HttpRole role = HttpRole.READER;
 
+    @Parameters(index = "2..*", paramLabel = "RIGHT",
+            description = "Limits the token to the names that begin with a prefix: read:KIND:PREFIX or "
+                    + "write:KIND:PREFIX, such as write:stream:orders-. KIND is stream, consumer, object or lock. "
+                    + "Default: all names.")
+    private List<String> rights = new ArrayList<>();
+
     @Option(names = "--out", paramLabel = "FILE",
             description = "A new file for the token. Default: NAME.token.")
     private @Nullable Path out;
@@ -52,7 +61,7 @@ public final class TokenCommand implements Callable<Integer> {
     public Integer call() {
         Path given = out;
         Path file = given == null ? Path.of(name + ".token") : given;
-        String entry = create(name, role, file);
+        String entry = create(name, role, rights, file);
         spec.commandLine().getErr().println("the token of " + name + " is in " + file);
         spec.commandLine().getErr().flush();
         spec.commandLine().getOut().println(entry);
@@ -73,8 +82,18 @@ public final class TokenCommand implements Callable<Integer> {
      * @throws CommandFailure if the name is wrong, or the file exists
      */
     public static String create(String name, HttpRole role, Path file) {
+        return create(name, role, List.of(), file);
+    }
+
+    private static String create(String name, HttpRole role, List<String> rights, Path file) {
         String token = draw();
-        String entry = new HttpToken(name, role, HttpToken.hashOf(token)).entry();
+        String entry;
+        try {
+            Grant grant = rights.isEmpty() ? Grant.ALL : Grant.parse(rights);
+            entry = new HttpToken(name, role, HttpToken.hashOf(token), grant).entry();
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitStatus.USAGE, String.valueOf(e.getMessage()), e);
+        }
         try {
             HttpToken.parse("NAME", entry);
         } catch (ConfigurationException e) {

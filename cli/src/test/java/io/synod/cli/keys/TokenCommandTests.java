@@ -46,6 +46,17 @@ class TokenCommandTests {
     }
 
     @Test
+    void rightsFollowTheEntryAndWrongOnesLeaveNoToken() {
+        String file = directory.resolve("shop.token").toString();
+        assertThat(run("token", "shop", "reader", "write:stream:a", "--out", file)).isEqualTo(ExitStatus.USAGE.code());
+        assertThat(run("token", "shop", "reader", "read:topic:a", "--out", file)).isEqualTo(ExitStatus.USAGE.code());
+        assertThat(err.toString()).contains("takes the role submitter", "'read:topic:a' is wrong");
+
+        assertThat(run("token", "shop", "submitter", "write:stream:a", "read:lock:b", "--out", file)).isZero();
+        assertThat(HttpToken.parse("test", out.toString()).grant()).hasToString("read:lock:b write:stream:a");
+    }
+
+    @Test
     void aFileThatIsThereIsNotWrittenOver() throws IOException {
         Path file = Files.writeString(directory.resolve("ops.token"), "in use");
         assertThat(run("token", "ops", "operator", "--out", file.toString())).isEqualTo(ExitStatus.REFUSED.code());

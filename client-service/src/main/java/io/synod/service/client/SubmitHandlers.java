@@ -1,17 +1,15 @@
 package io.synod.service.client;
 
 import io.synod.answer.ProblemType;
+import io.synod.boot.submit.AppendProblems;
+import io.synod.boot.submit.AppendRequest;
+import io.synod.boot.submit.PostedWrite;
 import io.synod.client.output.RefusalReason;
 import io.synod.node.api.IdempotencyKeyHeader;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.LogId;
-import io.synod.protocol.stream.Labels;
-import io.synod.service.client.append.AppendProblems;
-import io.synod.service.client.append.AppendRequest;
-import io.synod.service.client.append.JsonTrees;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
@@ -22,18 +20,12 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -114,12 +106,12 @@ final class SubmitHandlers {
     /** Returns the place as JSON. */
     private String decide(Request request, boolean isAppend, byte[] body, @Nullable Bytes key) {
         try {
-            return isAppend ? submitAppend(body, request.logInHeader(), key)
-                    : submit(Bytes.wrap(body), labelsOf(request), key);
+            return switch (PostedWrite.read(request, isAppend, body, key, mapper)) {
+                case PostedWrite.Value value -> submit(value);
+                case PostedWrite.Append append -> submitAppend(append);
+            };
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(e.getMessage() + ". Nothing is submitted.");
-        } catch (JacksonException e) {
-            throw ProblemException.badRequest("The body is no JSON: " + e.getOriginalMessage());
         } catch (StreamCalls.ImpossibleException e) {
             throw AppendProblems.of(e.outcome());
         } catch (TimeoutException _) {
@@ -132,15 +124,14 @@ final class SubmitHandlers {
         }
     }
 
-    private String submit(Bytes value, Labels labels, @Nullable Bytes key)
+    private String submit(PostedWrite.Value value)
             throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
-        Bytes labeled = labels.attachTo(value);
-        if (!labels.isEmpty()) {
+        if (value.hasLabels()) {
             appends.requireStreams();
         }
         try {
             // A timed wait would wake the JDK's timer thread twice for each request.
-            return outcome(timeouts.limit(submissions.apply(labeled, key)).get());
+            return outcome(timeouts.limit(submissions.apply(value.bytes(), value.key())).get());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TimeoutException late) {
                 throw late;
@@ -149,41 +140,10 @@ final class SubmitHandlers {
         }
     }
 
-    private static Labels labelsOf(Request request) {
-        if (request.rawQuery() == null) {
-            return Labels.NONE;
-        }
-        Map<String, String[]> query = request.query();
-        List<String> given = List.of(query.getOrDefault("header", new String[0]));
-        if (given.stream().anyMatch(header -> !header.contains(":"))) {
-            throw new IllegalArgumentException(
-                    "the parameters are stream=NAME and header=NAME:TEXT, each as often as needed");
-        }
-        Map<String, String> headers = new LinkedHashMap<>();
-        for (String header : given) {
-            String name = header.substring(0, header.indexOf(':'));
-            headers.put(name, JsonTrees.once(name, headers.get(name), header.substring(name.length() + 1)));
-        }
-        return new Labels(List.of(query.getOrDefault("stream", new String[0])), headers);
-    }
-
-    private JsonNode treeOf(byte[] body) {
-        try (JsonParser json = mapper.createParser(body)) {
-            json.nextToken();
-            JsonNode tree = JsonTrees.read(json);
-            if (json.nextToken() != null) {
-                throw new IllegalArgumentException("the body must be one JSON object, with nothing after it");
-            }
-            return tree;
-        }
-    }
-
-    private String submitAppend(byte[] body, @Nullable String logInHeader, @Nullable Bytes key)
+    private String submitAppend(PostedWrite.Append write)
             throws InterruptedException, ExecutionException, TimeoutException {
-        AppendRequest request = AppendRequest.of(treeOf(body));
-        LogId log = request.log().isKnown() || logInHeader == null ? request.log() : LogId.parse(logInHeader);
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-        appends.submit(request.toAppend(key != null), key, log, outcome::complete);
+        appends.submit(write.append(), write.key(), write.log(), outcome::complete);
         // An append may be tried again until the deadline, and that last attempt has a deadline of its own.
         return switch (outcome.get(2 * wait.toMillis(), TimeUnit.MILLISECONDS)) {
             case AppendOutcome.Submitted submitted -> outcome(submitted.outcome());

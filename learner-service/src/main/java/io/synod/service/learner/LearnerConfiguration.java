@@ -2,6 +2,7 @@ package io.synod.service.learner;
 
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.property.PaxosProperties.SUBSCRIBERS_MAX;
+import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.endpoint.BackupEndpoint;
@@ -67,14 +68,18 @@ public class LearnerConfiguration {
     /** A replica takes values itself. */
     @Bean
     @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
-    Binding relayedValueCall(ClientServices services, ServiceCalls calls) {
-        return new Binding(SubmitApi.VALUE, new SubmissionRelay(services, calls)::submit);
+    Binding relayedValueCall(ClientServices services, ServiceCalls calls, PropertyValues properties) {
+        return new Binding(SubmitApi.VALUE, relay(services, calls, properties)::submit);
     }
 
     @Bean
     @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
-    Binding relayedAppendCall(ClientServices services, ServiceCalls calls) {
-        return new Binding(SubmitApi.APPEND, new SubmissionRelay(services, calls)::append);
+    Binding relayedAppendCall(ClientServices services, ServiceCalls calls, PropertyValues properties) {
+        return new Binding(SubmitApi.APPEND, relay(services, calls, properties)::append);
+    }
+
+    private static SubmissionRelay relay(ClientServices services, ServiceCalls calls, PropertyValues properties) {
+        return new SubmissionRelay(services, calls, Math.toIntExact(properties.get(VALUE_BYTES_MAX)));
     }
 
     @Bean

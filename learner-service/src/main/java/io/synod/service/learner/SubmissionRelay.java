@@ -1,13 +1,18 @@
 package io.synod.service.learner;
 
 import io.synod.answer.ProblemType;
+import io.synod.boot.submit.AppendRequest;
+import io.synod.boot.submit.PostedWrite;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.node.api.IdempotencyKeyHeader;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.Bytes;
+import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.udp.address.PeerAddress;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -24,11 +29,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers {@link SubmitApi#VALUE} and {@link SubmitApi#APPEND} at a learner, so that an application need know only one
  * address. The relay hands the call to the first client-service of {@code paxos.learner.client-services} that
- * answers, and hands the answer back. The body is passed on as it comes, and is kept nowhere.
+ * answers, and hands the answer back. The body is passed on as it comes, and is kept nowhere. Only the body of a
+ * limited token is read and checked here first, because the client-service sees nothing but this learner's token.
  *
  * <p>A submission must not go to two services, and a service that hangs still accepts connections. So the relay finds a
  * service that answers by a harmless call, unless it has just done so. Thread-safe.
@@ -42,18 +49,26 @@ final class SubmissionRelay {
     private static final Duration PROBE_MAX = Duration.ofSeconds(10);
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** The bodies of limited tokens take at most this much memory together, or as much as the largest body. */
+    private static final int CHECKED_BYTES_MAX = 16 << 20;
+
     private record Heard(PeerAddress service, long nanos) {}
 
     private final HedgedCalls probes = new HedgedCalls();
     private volatile @Nullable Heard heard;
     private final Supplier<List<PeerAddress>> services;
     private final ServiceCalls calls;
+    private final int valueBytesMax;
+    private final ByteBudget budget;
 
     /**
      * @param services tells where client-services answer at present
      * @param calls calls them with this learner's token, since this learner has checked the submitter's
+     * @param valueBytesMax the largest value of a limited token, in bytes
      */
-    SubmissionRelay(Supplier<List<PeerAddress>> services, ServiceCalls calls) {
+    SubmissionRelay(Supplier<List<PeerAddress>> services, ServiceCalls calls, int valueBytesMax) {
+        this.valueBytesMax = valueBytesMax;
+        this.budget = new ByteBudget(Math.max(CHECKED_BYTES_MAX, AppendRequest.jsonBytesMax(valueBytesMax)));
         this.services = services;
         this.calls = calls;
     }
@@ -75,13 +90,14 @@ final class SubmissionRelay {
     }
 
     private void handOn(Request request, URI target) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer = ask(request, target, IdempotencyKeyHeader.of(request.exchange()));
+        HttpResponse<byte[]> answer = request.rights().isLimited() ? checkAndAsk(request, target)
+                : ask(request, target, IdempotencyKeyHeader.of(request.exchange()), request.body());
         // The submitter cannot mend a refusal of this learner's own token.
         if (answer.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
                 || answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
             throw notSubmitted("the client-service at " + answer.uri().getAuthority() + " answers "
                     + answer.statusCode() + " to this learner: its token (paxos.security.http-token-file) must be one"
-                    + " of the role submitter there");
+                    + " of the role submitter there, and not limited to prefixes");
         }
         for (String name : List.of("Content-Type", "Retry-After")) {
             answer.headers().firstValue(name).ifPresent(value -> request.exchange().setHeader(name, value));
@@ -89,7 +105,36 @@ final class SubmissionRelay {
         request.exchange().begin(answer.statusCode(), answer.body().length).write(answer.body());
     }
 
-    private HttpResponse<byte[]> ask(Request request, URI target, @Nullable String key) throws InterruptedException {
+    private HttpResponse<byte[]> checkAndAsk(Request request, URI target) throws IOException, InterruptedException {
+        Bytes given = IdempotencyKeyHeader.key(request.exchange());
+        boolean isAppend = target.getPath().equals(SubmitApi.APPEND.path());
+        int bytesMax = isAppend ? AppendRequest.jsonBytesMax(valueBytesMax) : valueBytesMax;
+        long announced = request.exchange().requestBytes();
+        requireAtMost(announced, bytesMax);
+        long bytes = announced < 0 ? bytesMax : announced;
+        if (!budget.tryTake(bytes)) {
+            throw ProblemException.overloaded(
+                    "Too many bytes of values wait at this learner. It is certainly not submitted; try again later.");
+        }
+        try {
+            byte[] body = request.body().readNBytes(bytesMax + 1);
+            requireAtMost(body.length, bytesMax);
+            Bytes key = PostedWrite.read(request, isAppend, body, given, JsonMapper.shared()).key();
+            return ask(request, target, key == null ? null : key.utf8(), new ByteArrayInputStream(body));
+        } finally {
+            budget.give(bytes);
+        }
+    }
+
+    private static void requireAtMost(long bytes, int bytesMax) {
+        if (bytes > bytesMax) {
+            throw new ProblemException(HttpURLConnection.HTTP_ENTITY_TOO_LARGE, ProblemType.TOO_LARGE,
+                    "The body must have at most " + bytesMax + " bytes (paxos.limits.value-bytes-max).");
+        }
+    }
+
+    private HttpResponse<byte[]> ask(Request request, URI target, @Nullable String key, InputStream body)
+            throws InterruptedException {
         List<PeerAddress> present = services.get();
         if (present.isEmpty()) {
             throw notSubmitted("this learner knows no client-service: submit at one, or name it in"
@@ -98,7 +143,7 @@ final class SubmissionRelay {
         List<String> silent = new ArrayList<>();
         for (PeerAddress service : inOrder(present)) {
             try {
-                return calls.client().send(forward(request, service, target, key),
+                return calls.client().send(forward(request, service, target, key, body),
                         HttpResponse.BodyHandlers.ofByteArray());
             } catch (ConnectException | HttpConnectTimeoutException e) {
                 silent.add(service + " does not answer");
@@ -132,9 +177,8 @@ final class SubmissionRelay {
         return present.stream().sorted(Comparator.comparing(service -> !service.equals(first))).toList();
     }
 
-    private HttpRequest forward(Request request, PeerAddress service, URI target, @Nullable String key)
-            throws IOException {
-        InputStream given = request.body();
+    private HttpRequest forward(Request request, PeerAddress service, URI target, @Nullable String key,
+            InputStream given) throws IOException {
         HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> given);
         long bytes = request.exchange().requestBytes();
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(calls.scheme() + "://" + service + target))

@@ -1,5 +1,7 @@
 package io.synod.service.learner;
 
+import io.synod.boot.http.SocketTokens;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
@@ -33,6 +35,8 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
     /** The attribute that holds the {@link Subscriber}. */
     private static final String SUBSCRIBER = "synod.subscriber";
 
+    /** The attribute that holds the {@link TokenWatch}. */
+    private static final String WATCH = "synod.watch";
     /** How long Tomcat lets a send wait, in milliseconds. */
     private static final String SEND_TIMEOUT = "org.apache.tomcat.websocket.BLOCKING_SEND_TIMEOUT";
 
@@ -67,7 +71,11 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
         subscribers.subscribe(subscription, connection,
                 binary ? new Frames.Binary(connection, delivered, protocol)
                         : new Frames.Json(connection, delivered),
-                silenceNanosMax, subscriber -> socket.getAttributes().put(SUBSCRIBER, subscriber));
+                silenceNanosMax, subscriber -> {
+                    socket.getAttributes().put(SUBSCRIBER, subscriber);
+                    socket.getAttributes().put(WATCH,
+                            SocketTokens.watch(socket, () -> subscriber.stop(SubscriptionEnd.Kind.TOKEN_ENDED)));
+                });
     }
 
     private static @Nullable Subscriber subscriber(WebSocketSession socket) {
@@ -102,5 +110,8 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
     @Override
     public void afterConnectionClosed(WebSocketSession socket, CloseStatus status) {
         stop(socket, SubscriptionEnd.Kind.DISCONNECTED);
+        if (socket.getAttributes().get(WATCH) instanceof TokenWatch watch) {
+            watch.close();
+        }
     }
 }

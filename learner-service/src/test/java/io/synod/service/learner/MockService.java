@@ -10,13 +10,17 @@ import java.util.List;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 
-/** Serves a few calls of the table as a service without tokens does, but without a server or a node. */
+/** Serves a few calls of the table as a service does, but without a server or a node. */
 final class MockService {
 
     private MockService() {}
 
     static MockMvc of(Binding... bindings) {
-        CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()), List.of(bindings));
+        return of(Guard.ofService(null, List.of(), List.of()), bindings);
+    }
+
+    static MockMvc of(Guard guard, Binding... bindings) {
+        CallServer server = new CallServer(Api.TABLE, guard, List.of(bindings));
         return MockMvcBuilders.standaloneSetup(new Object())
                 .addFilters(new CallFilter(server, List.of(), ExposedEndpoints.NONE)).build();
     }

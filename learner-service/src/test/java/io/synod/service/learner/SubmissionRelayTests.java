@@ -9,8 +9,15 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.cluster.key.Grant;
+import io.synod.cluster.key.HttpRole;
+import io.synod.node.access.Caller;
+import io.synod.node.access.Rights;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Binding;
+import io.synod.node.http.Guard;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.Labels;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,11 +26,13 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.RequestBuilder;
 
 @Timeout(30)
 class SubmissionRelayTests {
@@ -63,9 +72,31 @@ class SubmissionRelayTests {
     }
 
     private static MockMvc learner(PeerAddress... services) {
-        SubmissionRelay relay = new SubmissionRelay(() -> List.of(services), ServiceCalls.plain());
+        SubmissionRelay relay = new SubmissionRelay(() -> List.of(services), ServiceCalls.plain(), 100);
         return MockService.of(new Binding(SubmitApi.VALUE, relay::submit),
                 new Binding(SubmitApi.APPEND, relay::append));
+    }
+
+    @Test
+    void theLearnerItselfChecksALimitedTokenAndScopesItsKey() throws Exception {
+        Caller shop = new Caller("shop", HttpRole.SUBMITTER, Grant.parse(List.of("write:stream:own")), () -> true);
+        SubmissionRelay relay = new SubmissionRelay(() -> List.of(there()), ServiceCalls.plain(), 100);
+        MockMvc learner = MockService.of(Guard.ofService(null, _ -> shop, List.of(), List.of()),
+                new Binding(SubmitApi.VALUE, relay::submit), new Binding(SubmitApi.APPEND, relay::append));
+        Bytes key = Rights.of(shop).keyFor(Bytes.ofUtf8("k"),
+                new Labels(List.of("own"), Map.of()).attachTo(Bytes.EMPTY));
+        String append = "{\"values\":[{\"value\":\"v\",\"streams\":[\"own\"]}]}";
+
+        learner.perform(withToken("/api/values?stream=own", "v")).andExpect(jsonPath("$.got").value("v"))
+                .andExpect(jsonPath("$.key").value(key.utf8()));
+        learner.perform(withToken("/api/appends", append)).andExpect(status().isCreated());
+        learner.perform(withToken("/api/values?stream=foreign", "v")).andExpect(status().isForbidden());
+        learner.perform(withToken("/api/appends", append.replace("own", "foreign"))).andExpect(status().isForbidden());
+        learner.perform(withToken("/api/values?stream=own", "v".repeat(101))).andExpect(status().is(413));
+    }
+
+    private static RequestBuilder withToken(String target, String body) {
+        return post(target).content(body).header("Authorization", "Bearer t").header("Idempotency-Key", "k");
     }
 
     @Test

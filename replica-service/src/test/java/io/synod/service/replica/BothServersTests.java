@@ -102,7 +102,7 @@ class BothServersTests {
     }
 
     /** Returns a free UDP port whose HTTP port is free too. */
-    private static int freeMemberPort() throws IOException {
+    static int freeMemberPort() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         while (true) {
             try (ServerSocket tcp = new ServerSocket(0, 1, loopback);

@@ -1,10 +1,10 @@
 package io.synod.service.client.socket;
 
 import io.synod.answer.ProblemType;
+import io.synod.boot.submit.AppendRequest;
+import io.synod.boot.submit.JsonTrees;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
-import io.synod.service.client.append.AppendRequest;
-import io.synod.service.client.append.JsonTrees;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.nio.charset.CharsetEncoder;

@@ -1,8 +1,9 @@
 package io.synod.service.client.socket;
 
+import io.synod.answer.ProblemType;
+import io.synod.boot.submit.AppendProblems;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
-import io.synod.service.client.append.AppendProblems;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,8 @@ record OutcomeRun(Status status, long number, int count, LogId log, long instanc
         OVERLOADED(2, "overloaded"),
         NOT_SUBMITTED(3, "not-submitted"),
         TOO_LARGE(4, "too-large"),
-        KEY_OF_ANOTHER_VALUE(5, "key-of-another-value");
+        KEY_OF_ANOTHER_VALUE(5, "key-of-another-value"),
+        ROLE_TOO_SMALL(6, "role-too-small");
 
         private final byte code;
         private final String word;
@@ -77,7 +79,8 @@ record OutcomeRun(Status status, long number, int count, LogId log, long instanc
     }
 
     static OutcomeRun refused(long number, int count, ProblemException problem) {
-        return new OutcomeRun(Status.NOT_SUBMITTED, number, count, LogId.UNKNOWN, 0, -1, problem);
+        Status status = problem.type() == ProblemType.ROLE_TOO_SMALL ? Status.ROLE_TOO_SMALL : Status.NOT_SUBMITTED;
+        return new OutcomeRun(status, number, count, LogId.UNKNOWN, 0, -1, problem);
     }
 
     /** Values that are not in the log, or not known to be. */

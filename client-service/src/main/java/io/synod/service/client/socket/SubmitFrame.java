@@ -1,7 +1,7 @@
 package io.synod.service.client.socket;
 
+import io.synod.boot.submit.AppendRequest;
 import io.synod.protocol.stream.Labels;
-import io.synod.service.client.append.AppendRequest;
 
 /** What a text frame of {@code /ws/submit} asks for. */
 sealed interface SubmitFrame {

@@ -1,7 +1,7 @@
 package io.synod.service.client.socket;
 
+import io.synod.boot.submit.AppendRequest;
 import io.synod.protocol.Bytes;
-import io.synod.service.client.append.AppendRequest;
 import jakarta.websocket.Session;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

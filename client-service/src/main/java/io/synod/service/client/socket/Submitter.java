@@ -1,12 +1,15 @@
 package io.synod.service.client.socket;
 
+import io.synod.boot.http.SocketTokens;
+import io.synod.boot.submit.AppendProblems;
+import io.synod.boot.submit.AppendRequest;
+import io.synod.node.access.Rights;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.EndingWebSocket;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
-import io.synod.service.client.append.AppendProblems;
-import io.synod.service.client.append.AppendRequest;
 import io.synod.submission.StreamCalls;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
@@ -47,6 +50,7 @@ final class Submitter implements EndingWebSocket {
     private final RemoteEndpoint.Basic remote;
     private final Submitters submitters;
     private final @Nullable String keys;
+    private final Rights rights;
     private final LinkedBlockingQueue<OutcomeRun> outcomes = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -62,10 +66,12 @@ final class Submitter implements EndingWebSocket {
         this.remote = remote;
         this.submitters = submitters;
         this.keys = keys;
+        this.rights = Rights.of(SocketTokens.callerOf(socket));
     }
 
     void start() {
         submitters.enter(this);
+        TokenWatch watch = SocketTokens.watch(socket, () -> end(SocketTokens.ENDED));
         Thread.ofVirtual().name("submitter-" + socket.getId()).start(() -> {
             try {
                 close(send());
@@ -76,6 +82,7 @@ final class Submitter implements EndingWebSocket {
                 close(CloseStatus.GOING_AWAY);
             } finally {
                 gone = true;
+                watch.close();
                 submitters.leave(this);
                 // The thread that reads must not wait for what nobody sends any more.
                 window.release(WINDOW);
@@ -112,6 +119,12 @@ final class Submitter implements EndingWebSocket {
     void submit(ValueBatch batch, SubmitFormat answers) throws InterruptedException {
         heard();
         format = answers;
+        try {
+            batch.values().forEach(value -> rights.requireValue(value, keys != null));
+        } catch (ProblemException e) {
+            refuse(batch.number(), batch.values().size(), e);
+            return;
+        }
         int end;
         for (int from = 0; from < batch.values().size(); from = end) {
             end = submitters.endOfSlice(batch.values(), from, keys != null);
@@ -150,12 +163,15 @@ final class Submitter implements EndingWebSocket {
     private void append(long number, AppendRequest request) throws InterruptedException {
         try {
             AtomicAppend append = request.toAppend(keys != null);
+            rights.requireAppend(append);
             if (enter(1)) {
-                submitters.append(append, keys == null ? null : keys(keys, number, 1).getFirst(), request.log(),
+                submitters.append(append, keys == null ? null : rights.keyFor(key(keys, number), append), request.log(),
                         outcome -> outcomes.add(OutcomeRun.of(number, outcome)));
             }
         } catch (IllegalArgumentException e) {
             refuse(number, 1, beyondBound(e));
+        } catch (ProblemException e) {
+            refuse(number, 1, e);
         }
     }
 
@@ -184,16 +200,20 @@ final class Submitter implements EndingWebSocket {
         if (!enter(values.size())) {
             return;
         }
-        submitters.submit(values, keys == null ? null : keys(keys, number, values.size()),
+        submitters.submit(values, keys == null ? null : keys(keys, number, values),
                 (first, count, outcome) -> outcomes.add(OutcomeRun.of(number + first, count, outcome)));
     }
 
-    private static List<Bytes> keys(String prefix, long number, int count) {
-        List<Bytes> keys = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            keys.add(Bytes.ofUtf8(prefix + ":" + (number + i)));
+    private List<Bytes> keys(String prefix, long number, List<Bytes> values) {
+        List<Bytes> all = new ArrayList<>(values.size());
+        for (int i = 0; i < values.size(); i++) {
+            all.add(rights.keyFor(key(prefix, number + i), values.get(i)));
         }
-        return keys;
+        return all;
+    }
+
+    private static Bytes key(String prefix, long number) {
+        return Bytes.ofUtf8(prefix + ":" + number);
     }
 
     /** Sends outcomes until the connection is to be closed; returns how. */

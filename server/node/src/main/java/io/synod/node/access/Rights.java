@@ -271,6 +271,16 @@ public final class Rights {
         }
     }
 
+    /**
+     * Requires the right to ask whether a checkpoint exists. A library that finds no snapshot also looks under its
+     * object's bare name, where the former format lies. Reading what it finds takes {@link #requireCheckpoint}.
+     */
+    public void requireCheckpointLookup(String name) {
+        if (name.isEmpty() || ObjectLayout.isCheckpointOfObject(name) || !mayRead(Kind.OBJECT, name)) {
+            requireCheckpoint(Access.READ, name);
+        }
+    }
+
     /** Returns whether {@link #requireCheckpoint} would pass. */
     public boolean allowsCheckpoint(Access access, String name) {
         if (!isLimited() || !ObjectLayout.isCheckpointOfObject(name)) {

@@ -24,14 +24,19 @@ public final class TokenWatch implements AutoCloseable {
 
     private static final Logger log = Logger.of(TokenWatch.class);
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int GRACE_LOOKS = 3;
     /** The lock of this set also guards {@link #isRunning}. */
     private static final Set<TokenWatch> OPEN = new HashSet<>();
     private static boolean isRunning;
 
     private final @Nullable Caller caller;
     private final Runnable end;
+    private final Runnable abort;
+    /** Counts the looks since the token ended. Only the shared thread uses it. */
+    private int looksSinceEnd;
 
-    private TokenWatch(@Nullable Caller caller, Runnable end) {
+    private TokenWatch(@Nullable Caller caller, Runnable end, Runnable abort) {
+        this.abort = abort;
         this.caller = caller;
         this.end = end;
     }
@@ -43,7 +48,16 @@ public final class TokenWatch implements AutoCloseable {
      * @param end runs at most once, on the shared thread, so it must not block
      */
     public static TokenWatch start(@Nullable Caller caller, Runnable end) {
-        TokenWatch watch = new TokenWatch(caller, end);
+        return start(caller, end, () -> {});
+    }
+
+    /**
+     * Begins to watch the token of a connection whose orderly end may wait for a client that does not read.
+     *
+     * @param abort runs once if the watch is still open 750 ms after {@code end}; it must not block either
+     */
+    public static TokenWatch start(@Nullable Caller caller, Runnable end, Runnable abort) {
+        TokenWatch watch = new TokenWatch(caller, end, abort);
         if (caller != null) {
             synchronized (OPEN) {
                 if (!isRunning) {
@@ -79,8 +93,14 @@ public final class TokenWatch implements AutoCloseable {
 
     private void check() {
         try {
-            if (caller != null && !caller.isValid() && remove()) {
+            if (looksSinceEnd == 0 && (caller == null || caller.isValid())) {
+                return;
+            }
+            looksSinceEnd++;
+            if (looksSinceEnd == 1) {
                 end.run();
+            } else if (looksSinceEnd > GRACE_LOOKS && remove()) {
+                abort.run();
             }
         } catch (RuntimeException e) {
             log.warn("A connection could not be ended with its token", e);

@@ -22,6 +22,7 @@ import static io.synod.protocol.RoleType.LEARNER;
 
 import io.synod.answer.CheckpointInfo;
 import io.synod.answer.JsonDoc;
+import io.synod.cluster.key.Grant.Access;
 import io.synod.node.http.Call;
 import io.synod.node.http.Parameter;
 import io.synod.node.http.Request;
@@ -52,7 +53,7 @@ public final class CheckpointApi {
                     + " stored.");
 
     public static final Call LIST = new Call("GET", "/api/checkpoints", "listCheckpoints", "List the checkpoints")
-            .at(LEARNER)
+            .at(LEARNER).limitedByHandler()
             .describedAs("The oldest first, those of one name or of all.")
             .parameter(NAME)
             .parameter(flag(QUERY, "all", "List those of all names, and those without one.")
@@ -67,7 +68,7 @@ public final class CheckpointApi {
 
     public static final Call LATEST = new Call("GET", "/api/checkpoints/latest", "fetchLatestCheckpoint",
             "Fetch the newest checkpoint")
-            .at(LEARNER)
+            .at(LEARNER).limitedBy(request -> request.rights().requireCheckpointLookup(request.text("name")))
             .parameter(NAME)
             .answer(200,
                     "The application's bytes; the headers Synod-Instance and Synod-Log say of where, and ETag names"
@@ -88,7 +89,7 @@ public final class CheckpointApi {
 
     public static final Call FETCH = new Call("GET", "/api/checkpoints/{instance}", "fetchCheckpoint",
             "Fetch a checkpoint")
-            .at(LEARNER)
+            .at(LEARNER).limitedBy(request -> request.rights().requireCheckpoint(Access.READ, request.text("name")))
             .parameter(INSTANCE)
             .parameter(NAME)
             .answer(200,
@@ -109,7 +110,7 @@ public final class CheckpointApi {
 
     public static final Call STORE = new Call("PUT", "/api/checkpoints/{instance}", "storeCheckpoint",
             "Store a checkpoint")
-            .at(LEARNER)
+            .at(LEARNER).limitedBy(request -> request.rights().requireCheckpoint(Access.WRITE, request.text("name")))
             .largeBody().allowsSubmitterIf(CheckpointApi::isOfObject)
             .describedAs("The body is what the application made of the log up to that instance; the learner stores"
                     + " its own state there beside it. The newest few of each name are kept.")

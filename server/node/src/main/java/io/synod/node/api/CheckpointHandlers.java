@@ -3,6 +3,8 @@ package io.synod.node.api;
 import io.synod.answer.CheckpointInfo;
 import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
+import io.synod.cluster.key.Grant.Access;
+import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.HttpDates;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,10 @@ public final class CheckpointHandlers {
     }
 
     public void list(Request request) throws IOException {
-        request.json(calls.list(request.text("name"), request.flag("all")));
+        Rights rights = request.rights();
+        request.json(calls.list(request.text("name"), request.flag("all")).stream()
+                .filter(one -> rights.allowsCheckpoint(Access.READ, Objects.requireNonNullElse(one.name(), "")))
+                .toList());
     }
 
     public void latest(Request request) throws IOException {
@@ -39,6 +45,7 @@ public final class CheckpointHandlers {
     }
 
     private void write(Checkpoint checkpoint, Request request) throws IOException {
+        request.rights().requireCheckpoint(Access.READ, checkpoint.name());
         if (isNewerThan(checkpoint, request.find("If-Unmodified-Since"), false)) {
             throw failed(checkpoint);
         }

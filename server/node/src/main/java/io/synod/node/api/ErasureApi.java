@@ -25,6 +25,9 @@ import static io.synod.protocol.RoleType.LEARNER;
 import io.synod.answer.ErasureList;
 import io.synod.answer.ErasurePreview;
 import io.synod.answer.ErasureRemains;
+import io.synod.cluster.key.Grant.Access;
+import io.synod.cluster.key.Grant.Kind;
+import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Request;
@@ -47,7 +50,7 @@ public final class ErasureApi {
     private static final String STOPPED_DETAIL = "this learner delivers no more: the store failed";
 
     public static final Call ERASE = new Call("POST", "/api/erasures", "eraseStream", "Erase a stream up to a position")
-            .at(LEARNER)
+            .at(LEARNER).limitedByHandler()
             .describedAs("From protocol level 4 on. Answered when this learner has delivered the erasure. From then on"
                     + " its readers get neither bytes nor headers of those values, through any of their streams."
                     + " The members then remove them from their files. An erasure cannot be undone, and repeating it"
@@ -90,7 +93,7 @@ public final class ErasureApi {
 
     static final Call LATEST = new Call("GET", "/api/erasures/latest", "readLatestErasure",
             "Ask whether the last erasure is complete")
-            .at(LEARNER).strict()
+            .at(LEARNER).revealsNoNames().strict()
             .describedAs("About the last erasure that this learner has delivered, and all before it. Without one,"
                     + " the instance is 0 and the answer is complete.")
             .curl("curl {learner}/api/erasures/latest")
@@ -100,7 +103,7 @@ public final class ErasureApi {
 
     static final Call ONE = new Call("GET", "/api/erasures/{instance}", "readErasure",
             "Ask whether an erasure is complete")
-            .at(LEARNER).strict()
+            .at(LEARNER).revealsNoNames().strict()
             .describedAs("About all erasures up to the instance. A learner that has not delivered the instance yet is"
                     + " itself among the missing. After its restart, or a change of members, a learner asks all"
                     + " members again.")
@@ -113,7 +116,7 @@ public final class ErasureApi {
                     .json(new StreamErasures(served.learner()).progress(request.number("instance"))));
 
     static final Call LIST = new Call("GET", "/api/erasures", "listErasures", "List the erasures")
-            .at(LEARNER)
+            .at(LEARNER).limitedByHandler()
             .describedAs("The erasures that this learner has on record, also those whose instances retention has"
                     + " dropped. An application that keeps data of its own asks from time to time, with the next and"
                     + " the logId of the last answer, and purges what is listed. The call needs no quorum.")
@@ -137,7 +140,7 @@ public final class ErasureApi {
 
     static final Call PREVIEW = new Call("GET", "/api/erasures/preview", "previewErasure",
             "Ask what an erasure would remove")
-            .at(LEARNER)
+            .at(LEARNER).limitedBy(request -> request.rights().requireStreams(Access.READ, request.text("stream")))
             .describedAs("Erases nothing. Counts the stream's values that this learner retains, and names their other"
                     + " streams, which would lose those values too. The search ends after three seconds.")
             .curl("curl '{learner}/api/erasures/preview?stream=user-17'")
@@ -166,7 +169,11 @@ public final class ErasureApi {
 
     private static void list(ErasureReports reports, Request request) throws IOException {
         request.requireOnlyDeclared();
-        request.json(reports.list(request.number("after"), request.integer("limit"), request.find("log")));
+        ErasureList all = reports.list(request.number("after"), request.integer("limit"), request.find("log"));
+        Rights rights = request.rights();
+        request.json(new ErasureList(all.logId(),
+                all.erasures().stream().filter(one -> rights.mayRead(Kind.STREAM, one.stream())).toList(), all.next(),
+                all.more(), all.complete(), all.gaps(), all.inherited(), all.stale()));
     }
 
     private static void preview(ErasureReports reports, Request request) throws IOException {
@@ -176,6 +183,7 @@ public final class ErasureApi {
 
     private static void erase(StreamErasures erasures, Request request) throws IOException, InterruptedException {
         String stream = request.text("stream");
+        request.rights().requireStreams(Access.WRITE, stream);
         // If a bound under another name were ignored, the whole stream would be erased.
         request.requireOnlyDeclared();
         String logId = request.find("logId");

@@ -54,7 +54,7 @@ public final class NodeApi {
 
     static final Call TICKETS = new Call("POST", "/api/tickets", "takeTicket",
             "Take a ticket for one WebSocket")
-            .at(CLIENT, LEARNER).takes(HttpRole.READER)
+            .at(CLIENT, LEARNER).takes(HttpRole.READER).revealsNoNames()
             .describedAs("For pages, which cannot send a token with a WebSocket. It is good once, at this service,"
                     + " for 30 seconds.")
             .curl("curl -X POST -H 'Authorization: Bearer TOKEN' {learner}/api/tickets")

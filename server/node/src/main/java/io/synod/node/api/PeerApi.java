@@ -10,6 +10,7 @@ import static io.synod.node.http.Parameter.texts;
 import static io.synod.protocol.RoleType.LEARNER;
 
 import io.synod.cluster.http.HttpStreamCalls;
+import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.HttpRole;
 import io.synod.learner.state.ObjectHistory;
 import io.synod.node.http.Call;
@@ -65,12 +66,14 @@ final class PeerApi {
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> request -> request.bytes(served.learner().states().newest())),
             call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")
+                    .limitedBy(request -> request.rights().requireObject(Access.READ, request.text("name")))
                     .parameter(text(QUERY, "name", "The name of the object").required())
                     .handledBy(served -> request -> {
                         ObjectHistory history = served.learner().states().historyOf(request.text("name"));
                         request.bytes(history == null ? new byte[0] : history.toBytes());
                     }),
             call("GET", "/peer/values", "readBinaryPage", "A page of the log")
+                    .limitedBy(request -> request.rights().requireRead(request.query()))
                     .parameter(text(QUERY, "from", "Where to begin"))
                     .parameter(integer(QUERY, "limit", "How many values at most"))
                     .parameter(texts("stream", "Only the values of these streams"))
@@ -82,17 +85,20 @@ final class PeerApi {
                     .handledBy(served -> request -> request
                             .bytes(checks(served).envelopes(request.text("log"), request.number("from")).toBytes())),
             call("GET", StreamListing.PATH, "readBinaryStreams", "A page of the list of streams")
+                    .limitedByHandler()
                     .parameter(text(QUERY, "prefix", "Only the streams whose names begin so"))
                     .parameter(text(QUERY, "after", "Only the streams after this name"))
                     .parameter(integer(QUERY, "limit", "How many streams at most"))
                     .handledBy(served -> request -> request
-                            .bytes(StreamPages.listing(served.learner(), request.query()).toBytes())),
+                            .bytes(StreamPages.listing(served.learner(), request.query(), request.rights()).toBytes())),
             call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
+                    .revealsNoNames()
                     .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),
             call("POST", HttpStreamCalls.PATH, "checkAppend", "Hold the conditions of an append against the log")
+                    .limitedByHandler()
                     .takes(HttpRole.READER).unaudited().parameter(LOG).body(bytes(Call.BYTES))
                     .handledBy(served -> request -> request
-                            .bytes(checks(served).check(request.query(), request.body()))));
+                            .bytes(checks(served).check(request.query(), request.body(), request.rights()))));
 
     private PeerApi() {}
 

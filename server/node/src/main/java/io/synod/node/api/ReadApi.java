@@ -21,6 +21,8 @@ import static io.synod.protocol.RoleType.LEARNER;
 
 import io.synod.answer.ConsumerList;
 import io.synod.answer.ValuePage;
+import io.synod.cluster.key.Grant.Kind;
+import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
@@ -46,7 +48,7 @@ public final class ReadApi {
             .with("pattern", "^[0-9]+/[0-9]+$").example("17/2");
 
     public static final Call VALUES = new Call("GET", "/api/values", "readValues", "Read delivered values")
-            .at(LEARNER)
+            .at(LEARNER).limitedBy(request -> request.rights().requireRead(request.query()))
             .describedAs("A page of the log, or with Accept: application/x-ndjson a line for each value: a range, or"
                     + " with follow=true the log as it grows. The last line is an object with the member problem if"
                     + " the answer breaks off. Lines have the header Synod-Complete: false if they were to begin with"
@@ -113,7 +115,7 @@ public final class ReadApi {
 
     /** Each server binds this call to its own WebSocket. */
     public static final Call WEB_SOCKET = new Call("GET", "/ws/values", "subscribe", "Subscribe by WebSocket")
-            .at(LEARNER)
+            .at(LEARNER).limitedBy(request -> request.rights().requireRead(request.query()))
             .describedAs("Every delivered value in order: a text frame of JSON each, or with the subprotocol"
                     + " synod.binary.v1 binary batches; those of synod.binary.v2 also have times, streams and"
                     + " headers. If the read was to begin with values that retention has dropped, the handshake's"
@@ -150,7 +152,7 @@ public final class ReadApi {
 
     static final Call POSITION = new Call("GET", "/api/position", "readPosition",
             "Ask for a position to read at")
-            .at(LEARNER)
+            .at(LEARNER).revealsNoNames()
             .describedAs("Answered when this learner has delivered all that was delivered anywhere, or acknowledged,"
                     + " before the request came. So who has applied the log up to the instance answers a read from"
                     + " their own state, and misses nothing that anybody had seen before (linearizable). No entry is"
@@ -173,7 +175,7 @@ public final class ReadApi {
                     .json(ReadPosition.await(served.learner().readIndexes(), request.query())));
 
     static final Call STREAMS = new Call("GET", "/api/streams", "listStreams", "List the streams")
-            .at(LEARNER)
+            .at(LEARNER).limitedByHandler()
             .describedAs("A page of the streams that have a retained value, each with the position and the time of"
                     + " its last value. The page covers all that this learner had delivered when the request came."
                     + " Call GET /api/position first to see all that was acknowledged anywhere.")
@@ -203,11 +205,11 @@ public final class ReadApi {
                     UNAVAILABLE)
             .handledBy(served -> {
                 StreamPages pages = new StreamPages(served.learner().log(), served.learner().index());
-                return request -> request.largeJson(pages.page(request.query()));
+                return request -> request.largeJson(pages.page(request.query(), request.rights()));
             });
 
     static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")
-            .at(LEARNER)
+            .at(LEARNER).limitedByHandler()
             .describedAs("Each named position, and how far it is behind at this learner. POST /api/appends creates,"
                     + " moves and deletes consumers.")
             .curl("curl {learner}/api/consumers")
@@ -216,7 +218,12 @@ public final class ReadApi {
                             "{'logId':'0a0b0c0d0e0f1011','consumers':[{'name':'billing','position':'42:8',"
                                     + "'movedAt':'2026-01-02T03:04:05.678Z','instancesBehind':3,'valuesBehind':17,"
                                     + "'retained':true,'retentionUsed':0.001}]}"))
-            .handledBy(served -> request -> request.json(served.learner().consumers().list()));
+            .handledBy(served -> request -> {
+                ConsumerList all = served.learner().consumers().list();
+                Rights rights = request.rights();
+                request.json(new ConsumerList(all.logId(),
+                        all.consumers().stream().filter(one -> rights.mayRead(Kind.CONSUMER, one.name())).toList()));
+            });
 
     static final List<Call> ALL = List.of(VALUES, WEB_SOCKET, POSITION, STREAMS, CONSUMERS);
 

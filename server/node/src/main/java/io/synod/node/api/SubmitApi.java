@@ -44,7 +44,7 @@ public final class SubmitApi {
             .with("pattern", "^[!-~]{1,64}$").example("order-4711");
 
     public static final Call VALUE = new Call("POST", "/api/values", "submitValue", "Submit a value")
-            .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER)
+            .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER).limitedBy(SubmitApi::requireWriter)
             .notEmbedded(TAKES_NO_VALUES).unaudited().largeBody()
             .describedAs("The body is the value, whatever its content type. Answered when it is decided, or when it"
                     + " is certain that it will not be, or at the deadline. A learner hands it to the client-service"
@@ -96,7 +96,7 @@ public final class SubmitApi {
 
     public static final Call APPEND = new Call("POST", "/api/appends", "append",
             "Append values atomically, on conditions")
-            .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER)
+            .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER).limitedBy(SubmitApi::requireWriter)
             .notEmbedded(TAKES_NO_VALUES).unaudited().largeBody()
             .describedAs("All values and moves of consumers take effect at one place of the log if every condition"
                     + " holds, and otherwise none does. A repeat under an Idempotency-Key of an append that held"
@@ -154,7 +154,7 @@ public final class SubmitApi {
 
     public static final Call WEB_SOCKET = new Call("GET", "/ws/submit", "submitByWebSocket",
             "Submit many values by WebSocket")
-            .at(CLIENT).takes(HttpRole.SUBMITTER)
+            .at(CLIENT).takes(HttpRole.SUBMITTER).limitedBy(SubmitApi::requireWriter)
             .notEmbedded(TAKES_NO_VALUES)
             .describedAs("Takes numbered values, and sends outcomes as they come, in ranges. A text frame"
                     + " {\"number\":1,\"values\":[\"a\",\"b\"]} submits values 1 and 2; with \"encoding\":\"base64\""
@@ -169,11 +169,14 @@ public final class SubmitApi {
                     + " the first value (8, big-endian like all), and each value as length (4) and bytes. It is"
                     + " answered by 2 (1 byte) and runs of outcome (1), first number (8), count (4), instance (8)"
                     + " and index (4, -1 if not known). Outcomes are 0 decided, 1 unknown, 2 overloaded, 3"
-                    + " not-submitted, 4 too-large, 5 key-of-another-value. Outcomes have the form of the newest"
+                    + " not-submitted, 4 too-large, 5 key-of-another-value, 6 role-too-small. A frame that goes"
+                    + " beyond the rights of a limited token is refused whole, as role-too-small."
+                    + " Outcomes have the form of the newest"
                     + " frame. While 16,384 values have no outcome that was sent, nothing more is read, so read"
                     + " while you send. A frame has at most 65,536 values, and twice the bytes of the largest value"
                     + " and 64 KiB. Close codes, each with a reason: 1001 the service stops, 1007 a frame was not"
-                    + " understood, 1009 one was too long, 1013 too many bytes wait, 4408 silent for 2 minutes.")
+                    + " understood, 1009 one was too long, 1013 too many bytes wait, 4401 the token has ended,"
+                    + " 4408 silent for 2 minutes.")
             .parameter(text(QUERY, "keys",
                     "Gives value 17 the Idempotency-Key KEYS:17, so that after a lost connection what has"
                             + " no outcome can be submitted again: 1 to 44 characters of printable ASCII,"
@@ -189,4 +192,9 @@ public final class SubmitApi {
     static final List<Call> ALL = List.of(VALUE, APPEND, WEB_SOCKET);
 
     private SubmitApi() {}
+
+    /** The handlers check the names in each body and each frame. */
+    private static void requireWriter(Request request) {
+        request.rights().requireWriter();
+    }
 }

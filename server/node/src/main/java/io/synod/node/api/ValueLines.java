@@ -2,6 +2,7 @@ package io.synod.node.api;
 
 import io.synod.answer.DeliveredValue;
 import io.synod.answer.ProblemType;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
@@ -98,7 +99,14 @@ final class ValueLines {
         }
         Interest interest = new Interest(range.client(), range.start().streams(), false, range.to());
         try (LogWatch.Follower follower = subscribers.watch().follow(interest)) {
-            new Writer(range, request).writeOfOneLog(follower);
+            Writer writer = new Writer(range, request);
+            TokenWatch watch = TokenWatch.start(request.caller(), () -> {
+                writer.hasTokenEnded = true;
+                follower.release();
+            }, request.exchange()::abort);
+            try (watch) {
+                writer.writeOfOneLog(follower);
+            }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
@@ -118,6 +126,7 @@ final class ValueLines {
 
         private final Range range;
         private final Request request;
+        private volatile boolean hasTokenEnded;
         private long left;
         private long writtenNanos = System.nanoTime();
         private boolean isInAppend;
@@ -143,6 +152,12 @@ final class ValueLines {
             }
         }
 
+        private void requireToken() {
+            if (hasTokenEnded) {
+                throw TokenWatch.problem();
+            }
+        }
+
         private void requireSameLog() {
             ReadProblems.requireSameLog(log, range.logId(), range.start().position());
         }
@@ -152,6 +167,7 @@ final class ValueLines {
             String end = null;
             long quietNanosMax = follower.spread(idleNanos);
             while (left > 0 && position.instance() <= range.to() && end == null) {
+                requireToken();
                 // Instances without a wanted value may wake the reader all the time, so only the clock can tell.
                 if (System.nanoTime() - writtenNanos >= quietNanosMax) {
                     out().write('\n');
@@ -165,6 +181,7 @@ final class ValueLines {
                     LogPosition more = follower.await(position, writtenNanos + quietNanosMax - System.nanoTime());
                     requireSameLog();
                     end = ended(follower);
+                    requireToken();
                     String paused = log.paused();
                     if (more == null && end == null && paused != null) {
                         writeProblem(log.lacksRoom()
@@ -212,6 +229,9 @@ final class ValueLines {
         @Override
         protected boolean wants(long instance, SessionId session) {
             requireSameLog();
+            if (!isInAppend) {
+                requireToken();
+            }
             return (left > 0 || isInAppend) && instance <= range.to()
                     && (range.client() == null || range.client().equals(session));
         }

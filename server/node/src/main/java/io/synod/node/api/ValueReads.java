@@ -1,5 +1,8 @@
 package io.synod.node.api;
 
+import io.synod.answer.ValuePage;
+import io.synod.node.access.Caller;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
@@ -43,7 +46,13 @@ public final class ValueReads implements Handler {
         }
         ValuePages.Permit permit = permits.newPermit();
         try {
-            request.largeJson(pages.page(request.query(), permit));
+            ValuePage page = pages.page(request.query(), permit);
+            // The request may have waited for a minute, and must not get what was written after its token ended.
+            Caller caller = request.caller();
+            if (caller != null && !caller.isValid()) {
+                throw TokenWatch.problem();
+            }
+            request.largeJson(page);
         } finally {
             permit.release();
         }

@@ -58,6 +58,8 @@ public final class Call {
         void check(Request request) throws IOException;
     }
 
+    private static final GrantCheck NO_CHECK = request -> {};
+
     private final String method;
     private final String path;
     private final String id;
@@ -139,12 +141,17 @@ public final class Call {
 
     /** A limited token may make the call, because the handler checks the body or the frames, or filters the answer. */
     public Call limitedByHandler() {
-        return limitedBy(request -> {});
+        return limitedBy(NO_CHECK);
     }
 
     /** A limited token may make the call, because the call neither takes nor shows a name or a value. */
     public Call revealsNoNames() {
-        return limitedBy(request -> {});
+        return limitedBy(NO_CHECK);
+    }
+
+    /** Returns whether the guard lets every limited token of a sufficient role through to the handler. */
+    public boolean admitsEveryGrant() {
+        return NO_CHECK.equals(grantCheck);
     }
 
     /** Returns null if the call is refused to limited tokens. */

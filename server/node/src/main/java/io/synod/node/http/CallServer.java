@@ -96,6 +96,8 @@ public final class CallServer {
             if (call == null ? !Call.reads(exchange.method()) : call.isAudited()) {
                 audit.call(told(request), request.audited(), status,
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
+            } else if (status == HttpURLConnection.HTTP_FORBIDDEN) {
+                audit.refused(told(request), status);
             }
         }
     }

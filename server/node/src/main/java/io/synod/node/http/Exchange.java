@@ -70,6 +70,12 @@ public interface Exchange extends PeerExchange {
         return false;
     }
 
+    /**
+     * Closes the connection at once, from any thread and even while a write waits. A servlet container cannot do that,
+     * so there the write waits until its own timeout.
+     */
+    default void abort() {}
+
     /** Shortens the time for which a write waits. The guard asks for this if it admits a caller without a token. */
     default void distrust() {}
 }

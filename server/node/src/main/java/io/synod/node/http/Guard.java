@@ -170,6 +170,8 @@ public final class Guard {
         Call call = request.call();
         HttpRole needed = call == null ? Call.usualRight(exchange.method()) : call.rightFor(request);
         if (needed == null) {
+            // Health shows its details to every known caller, and those details are not for a limited token.
+            request.madeBy(request.rights().isLimited() ? null : caller);
             return;
         }
         if (caller != null && caller.role().includes(needed)) {

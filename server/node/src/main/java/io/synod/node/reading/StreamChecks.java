@@ -4,6 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.learner.session.ConsumerPosition;
 import io.synod.learner.state.LogState;
+import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ReadIndexes;
@@ -95,11 +96,13 @@ public final class StreamChecks {
      *
      * @param query may name the log
      */
-    public byte[] check(Map<String, String[]> query, InputStream body) throws IOException, InterruptedException {
+    public byte[] check(Map<String, String[]> query, InputStream body, Rights rights)
+            throws IOException, InterruptedException {
         AtomicAppend append = AtomicAppend.read(Bytes.wrap(body.readNBytes(QUESTION_BYTES_MAX)));
         if (append == null) {
             throw ProblemException.badRequest("the body is not an append");
         }
+        rights.requireConditions(append);
         return check(new ReadParameters(query, "log").log(), append).toBytes();
     }
 

@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import io.synod.answer.JsonDoc;
 import io.synod.answer.OmitsNull;
 import io.synod.answer.ProblemType;
+import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.NameRange;
 import io.synod.node.learner.index.StreamEnd;
@@ -17,6 +18,7 @@ import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -71,8 +73,8 @@ public final class StreamPages {
      * @throws ProblemException if the query is wrong, or the index does not cover the log in time
      * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
      */
-    public Page page(Map<String, String[]> query) throws InterruptedException {
-        StreamList list = list(query, INDEX_WAIT);
+    public Page page(Map<String, String[]> query, Rights rights) throws InterruptedException {
+        StreamList list = list(query, rights, INDEX_WAIT);
         return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list),
                 log.logId().toString(), list.lastInstance(), log.first() <= 1, log.stopped(), log.paused());
     }
@@ -83,10 +85,16 @@ public final class StreamPages {
      * @throws ProblemException if the query is wrong, or this learner cannot give the page
      */
     public static StreamListing listing(LearnerPart learner, Map<String, String[]> query) throws InterruptedException {
+        return listing(learner, query, Rights.ALL);
+    }
+
+    /** As {@link #listing(LearnerPart, Map)}, with only the streams that a caller may read. */
+    public static StreamListing listing(LearnerPart learner, Map<String, String[]> query, Rights rights)
+            throws InterruptedException {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         try {
-            StreamList list = new StreamPages(log, learner.index()).list(query, INDEX_WAIT_OF_LIBRARY);
+            StreamList list = new StreamPages(log, learner.index()).list(query, rights, INDEX_WAIT_OF_LIBRARY);
             return new StreamListing(log.logId(), list.streams().stream().map(StreamPages::item).toList(),
                     nextOf(list), log.first() <= 1);
         } catch (RecordDamagedException e) {
@@ -94,11 +102,31 @@ public final class StreamPages {
         }
     }
 
-    private StreamList list(Map<String, String[]> query, Duration timeout) throws InterruptedException {
+    /** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
+    private StreamList list(Map<String, String[]> query, Rights rights, Duration timeout) throws InterruptedException {
         ReadParameters given = new ReadParameters(query, "prefix", "after", "limit");
         NameRange range = new NameRange(bytesOf(given, "prefix", StreamLimits::prefix),
                 bytesOf(given, "after", name -> StreamLimits.name("stream", name)));
         int limit = (int) given.number("limit", StreamLimits.LISTED_DEFAULT, 1, StreamLimits.LISTED_MAX);
+        List<Bytes> prefixes = rights.streamsWithin(range.prefix().utf8()).stream().map(Bytes::ofUtf8)
+                .sorted(NameRange.ORDER).toList();
+        List<StreamEnd> streams = new ArrayList<>();
+        long lastInstance = prefixes.isEmpty() ? log.last() : Long.MAX_VALUE;
+        for (Bytes prefix : prefixes) {
+            if (streams.size() == limit) {
+                return new StreamList(streams, streams.getLast().name(), lastInstance);
+            }
+            StreamList part = list(new NameRange(prefix, range.after()), limit - streams.size(), timeout);
+            streams.addAll(part.streams());
+            lastInstance = Math.min(lastInstance, part.lastInstance());
+            if (part.next() != null) {
+                return new StreamList(streams, part.next(), lastInstance);
+            }
+        }
+        return new StreamList(streams, null, lastInstance);
+    }
+
+    private StreamList list(NameRange range, int limit, Duration timeout) throws InterruptedException {
         StreamList list = index.list(range, limit, timeout);
         if (list == null) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,

@@ -48,6 +48,11 @@ final class DescribedErrors {
         return example(error).path("type").asString("");
     }
 
+    /** Returns the detail that the description shows for an error. */
+    String detailOf(String error) {
+        return example(error).path("detail").asString("");
+    }
+
     private JsonNode example(String error) {
         String[] parts = error.split(" ");
         return paths.path(parts[1]).path(parts[0].toLowerCase(Locale.ROOT)).path("responses").path(parts[2])

@@ -8,12 +8,15 @@ import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
 import io.synod.system.support.http.Guarded;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +36,12 @@ class TokenErrorsIT {
     private final DescribedErrors errors = new DescribedErrors();
 
     @Test
-    void everyErrorThatIsDescribedOfTokensIsAProblemThatNamesWhatWasWrong() {
+    void everyErrorThatIsDescribedOfTokensIsAProblemThatNamesWhatWasWrong() throws IOException {
         Guarded guarded = Guarded.make(directory, null);
+        Synod.Result limited = new Synod(directory).run("token", "shop", "reader", "read:stream:orders-");
+        limited.requireOk();
+        Files.writeString(guarded.entries(), limited.out(), StandardOpenOption.APPEND);
+        String small = "Bearer " + Files.readString(guarded.tokenFile("shop")).strip();
         String wrong = "Bearer " + "x".repeat(43);
         try (ProcessCluster cluster =
                 ProcessCluster.up(new Synod(directory, guarded.environment()), "--acceptors", "1")) {
@@ -43,10 +50,11 @@ class TokenErrorsIT {
                     case DescribedErrors.NO_TOKEN ->
                             errors.expect(error, call(cluster, error, ""), "takes a token of the role ");
                     case DescribedErrors.ROLE_TOO_SMALL -> {
-                        String small = "Bearer " + guarded.token("reader");
                         Await.until("tokens of this address are looked at again", SOON,
                                 () -> call(cluster, error, small).statusCode() != 429);
-                        errors.expect(error, call(cluster, error, small), "the token of reader has the role reader");
+                        errors.expect(error, call(cluster, error, small), 
+                                errors.detailOf(error).contains("is limited to") ? "the token of shop may not"
+                                        : "the token of shop has the role reader");
                     }
                     default -> {
                         // The limit relents with time, so a further call might be looked at again.
@@ -68,7 +76,8 @@ class TokenErrorsIT {
     private HttpResponse<String> call(ProcessCluster cluster, String error, String authorization) {
         String[] parts = error.split(" ");
         URI uri =
-                URI.create("http://127.0.0.1:" + cluster.httpPort("learner-0") + parts[1].replaceAll("\\{\\w+}", "1"));
+                URI.create("http://127.0.0.1:" + cluster.httpPort("learner-0") + parts[1].replaceAll("\\{\\w+}", "1")
+                        + (parts[1].endsWith("/preview") ? "?stream=other" : ""));
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30))
                 .method(parts[0], parts[0].equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}"))
                 .header("Content-Type", "application/json");

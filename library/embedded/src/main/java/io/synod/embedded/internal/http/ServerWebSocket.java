@@ -1,5 +1,6 @@
 package io.synod.embedded.internal.http;
 
+import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
@@ -84,7 +85,11 @@ final class ServerWebSocket implements SubscriberSocket {
                 silenceNanosMax, started -> socket.subscriber = started);
         Subscriber started = socket.subscriber;
         if (started != null) {
-            socket.listen(started, silenceNanosMax);
+            TokenWatch watch = TokenWatch.start(request.caller(), () -> started.stop(SubscriptionEnd.Kind.TOKEN_ENDED),
+                    exchange::abort);
+            try (watch) {
+                socket.listen(started, silenceNanosMax);
+            }
         }
     }
 

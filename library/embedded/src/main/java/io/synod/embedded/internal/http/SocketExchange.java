@@ -80,6 +80,11 @@ final class SocketExchange implements Exchange {
         return length != null && length.matches("[0-9]{1,18}") ? Long.parseLong(length) : UNKNOWN_LENGTH;
     }
 
+    @Override
+    public void abort() {
+        connection.abort();
+    }
+
     Connection connection() {
         return connection;
     }

@@ -13,7 +13,8 @@ import java.util.Comparator;
  */
 public record NameRange(Bytes prefix, Bytes after) {
 
-    static final Comparator<Bytes> ORDER = (one, other) -> {
+    /** Orders names by their unsigned bytes. */
+    public static final Comparator<Bytes> ORDER = (one, other) -> {
         int shared = Math.min(one.length(), other.length());
         for (int i = 0; i < shared; i++) {
             if (one.at(i) != other.at(i)) {

@@ -1,5 +1,6 @@
 package io.synod.node.reading.subscription;
 
+import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.PositionGoneException;
 import java.util.Locale;
 
@@ -28,6 +29,8 @@ public record SubscriptionEnd(Kind kind, String reason) {
         OVERLOADED(1_013, "too many subscribers (paxos.learner.subscribers-max)"),
         /** The learner delivers nothing for now, because it is cut off from the cluster or its disk lacks room. */
         PAUSED(1_013, "nothing is delivered here for now"),
+        /** The token has expired, or was withdrawn or changed. */
+        TOKEN_ENDED(TokenWatch.CLOSE_CODE, TokenWatch.REASON),
         /** It neither took what was sent nor answered a ping. */
         SILENT(4_408, "silent for longer than paxos.learner.subscriber-silence-max"),
         /** The position is one of another log, which was not known when the connection was made. */

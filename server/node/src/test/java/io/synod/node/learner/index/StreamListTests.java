@@ -9,6 +9,7 @@ import static org.mockito.Mockito.withSettings;
 
 import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
+import io.synod.node.access.Rights;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
@@ -275,7 +276,8 @@ class StreamListTests {
         write(List.of("a"));
         DeliveredLog log = logInMemory(2);
         try (StreamIndex index = IndexRig.index(log, Files.createFile(directory.resolve("file")).resolve("index"))) {
-            assertThatThrownBy(() -> new StreamPages(log, index).page(Map.of())).isInstanceOf(ProblemException.class)
+            assertThatThrownBy(() -> new StreamPages(log, index).page(Map.of(), Rights.ALL))
+                    .isInstanceOf(ProblemException.class)
                     .hasMessageContaining("is being built at this learner, and has reached instance 0 of 1");
         }
     }
@@ -287,7 +289,7 @@ class StreamListTests {
         log.cutOff("no acceptor answers");
         try (StreamIndex index = IndexRig.index(log, null)) {
             assertThat(new StreamPages(log, index)
-                    .page(Map.of("prefix", new String[] {"a-*"}, "after", new String[] {"a-2"})))
+                    .page(Map.of("prefix", new String[] {"a-*"}, "after", new String[] {"a-2"}), Rights.ALL))
                     .isEqualTo(new StreamPages.Page(
                             List.of(new StreamPages.Summary("a-3", "4:0", "1970-01-01T00:00:04Z"),
                                     new StreamPages.Summary("a-4", "5:0", null)),

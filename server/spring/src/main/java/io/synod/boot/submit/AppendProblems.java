@@ -1,4 +1,4 @@
-package io.synod.service.client.append;
+package io.synod.boot.submit;
 
 import io.synod.answer.ProblemType;
 import io.synod.node.problem.ProblemException;

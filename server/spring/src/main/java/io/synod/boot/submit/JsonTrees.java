@@ -1,4 +1,4 @@
-package io.synod.service.client.append;
+package io.synod.boot.submit;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
