@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,13 +34,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where a local cluster keeps what belongs to it: {@code cluster.properties}, {@code run/*.pid}, {@code log/*.log},
- * {@code keys/*}, and {@code store/*}, the stores of its acceptors and learners.
+ * {@code keys/*}, {@code url}, and {@code store/*}, the stores of its acceptors and learners.
  *
  * @param path absolute
  */
 public record DataDirectory(Path path) {
 
     private static final String RETENTION_OPTION = "retention-option";
+    private static final String HTTP_OPTIONS = "http-options";
     /** Where the keys of clients are, below the directory. */
     static final String CLIENT_KEYS = "keys/client.keys";
 
@@ -53,6 +56,11 @@ public record DataDirectory(Path path) {
 
     public Path planFile() {
         return path.resolve("cluster.properties");
+    }
+
+    /** The file with the whole {@link ApplicationUrl}. */
+    public Path urlFile() {
+        return path.resolve("url");
     }
 
     /** The file that a command locks while it starts a process and writes its pid file. */
@@ -131,6 +139,54 @@ public record DataDirectory(Path path) {
         }
     }
 
+    /** Returns the protection that {@code up} has last chosen here. */
+    public HttpProtection protection() {
+        return HttpProtection.read(path.resolve(HTTP_OPTIONS));
+    }
+
+    /**
+     * Notes a protection, and makes the tokens and certificates that it lacks. No process may run, and the plan must be
+     * {@linkplain #write written} afterwards.
+     *
+     * @param say is told of a new authority, which browsers and running applications do not trust yet
+     */
+    public void protect(HttpProtection protection, Consumer<String> say) {
+        try {
+            if (protection.equals(HttpProtection.NONE)) {
+                if (Files.exists(path.resolve(HTTP_OPTIONS))) {
+                    Files.delete(path.resolve(HTTP_OPTIONS));
+                }
+                return;
+            }
+            Files.createDirectories(path.resolve(HttpProtection.ENTRIES).getParent());
+            if (protection.tokens()) {
+                LocalTokens.makeMissing(path);
+            }
+            if (protection.tls() && !LocalCertificates.areUsable(path, Instant.now())) {
+                LocalCertificates.make(path);
+                say.accept("A new certificate authority is in " + path.resolve(HttpProtection.AUTHORITY));
+            }
+            replace(path.resolve(HTTP_OPTIONS), protection.toLines());
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    "cannot set up tokens or TLS under " + path + ": " + CommandFailure.text(e), e);
+        }
+    }
+
+    /** Writes the {@link #urlFile} for a plan that has been written. */
+    public void writeUrl(ClusterPlan plan) {
+        try {
+            String url = ApplicationUrl.of(this, plan).whole();
+            // The former file may have had no token, so its permissions are not taken over.
+            Path whole = path.resolve("url.new");
+            Files.deleteIfExists(whole);
+            SecretFile.create(whole, url + "\n");
+            new Disk().move(whole, urlFile());
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.FAILED, "cannot write " + urlFile() + ": " + e, e);
+        }
+    }
+
     /** Writes the plan, and makes the directories, and the keys if the plan wants them and there are none. */
     public void write(ClusterPlan plan) {
         if (plan.sealed()) {
@@ -140,8 +196,9 @@ public record DataDirectory(Path path) {
             Files.createDirectories(runDirectory());
             Files.createDirectories(path.resolve("log"));
             List<String> lines = new ArrayList<>(plan.toLines());
-            lines.addAll(added());
+            lines.addAll(httpLines());
             replace(planFile(), lines);
+            writeUrl(plan);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write under " + path + ": " + e, e);
         }
@@ -158,6 +215,7 @@ public record DataDirectory(Path path) {
             }
             lines.addAll(changed.values());
             replace(planFile(), lines);
+            writeUrl(plan);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write " + planFile() + ": " + e, e);
         }
@@ -193,17 +251,31 @@ public record DataDirectory(Path path) {
         }
     }
 
-    /** The lines about HTTP that somebody added to the plan's file by hand. */
-    private List<String> added() {
+    /** Returns the plan file's lines about HTTP: those of the protection, and those that somebody added by hand. */
+    private List<String> httpLines() {
+        Map<String, String> chosen = protection().callerProperties();
+        Map<String, String> generated = new HttpProtection(true, true).callerProperties();
         ClusterFile before = ClusterFile.readIfThere(planFile());
         List<String> lines = new ArrayList<>();
         for (String name : List.of(ClusterFile.TOKEN_FILE, ClusterFile.CA_FILE)) {
-            String value = before.property(name);
+            String written = before.property(name);
+            String value = written == null || written.isBlank() || written.equals(generated.get(name))
+                    ? chosen.get(name) : written;
             if (value != null) {
                 lines.add(name + "=" + value.replace("\\", "\\\\"));
             }
         }
         return lines;
+    }
+
+    /** Returns the absolute path that the environment, or else the plan's file, names; null if neither names one. */
+    public @Nullable Path namedFile(String variable, String property) {
+        String named = System.getenv(variable);
+        if (named != null && !named.isBlank()) {
+            return Path.of(named).toAbsolutePath().normalize();
+        }
+        String written = ClusterFile.readIfThere(planFile()).property(property);
+        return written == null || written.isBlank() ? null : path.resolve(written.strip()).normalize();
     }
 
     /** How the services of the cluster here are called over HTTP, as the environment says, or else the plan's file. */
@@ -254,6 +326,7 @@ public record DataDirectory(Path path) {
     public void forgetPlan() {
         try {
             Files.deleteIfExists(planFile());
+            Files.deleteIfExists(urlFile());
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot delete " + planFile() + ": " + e.getMessage(), e);
         }

@@ -26,6 +26,7 @@ public record ServiceLaunch(Installation installation, DataDirectory data, Clust
         if (plan.sealed()) {
             command.add("--paxos.security.key-file=" + data.keyFile(service.type()));
         }
+        command.addAll(data.protection().serviceArguments(service.type()));
         if (service.type() == NodeType.CLIENT) {
             command.add("--paxos.transport.port=" + plan.udpPort(service));
         }

@@ -1,10 +1,12 @@
 package io.synod.cli.local;
 
 import io.synod.answer.RetentionStatus;
+import io.synod.cli.cluster.ApplicationUrl;
 import io.synod.cli.cluster.ClassArchive;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.DataOption;
+import io.synod.cli.cluster.HttpProtection;
 import io.synod.cli.cluster.Installation;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.PortOwners;
@@ -43,7 +45,9 @@ import picocli.CommandLine.Spec;
                 + "values.",
         "Learners store what they deliver in the data directory too, and continue where they stopped. With --memory, "
                 + "acceptors and learners keep their state only in memory.",
-        "If part of the cluster already runs, the command starts the missing processes."
+        "If part of the cluster already runs, the command starts the missing processes.",
+        "The connection string for applications is written to the file url in the data directory. Only you can read "
+                + "that file."
 })
 public final class UpCommand implements Callable<Integer> {
 
@@ -52,6 +56,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Mixin
     private final PlanOptions options = new PlanOptions();
+
+    @Mixin
+    private final ProtectionOptions protection = new ProtectionOptions();
 
     @Mixin
     private final RetentionOption retention = new RetentionOption();
@@ -82,6 +89,7 @@ public final class UpCommand implements Callable<Integer> {
         plan.services().stream().filter(service -> service.type().hosts(RoleType.LEARNER)).findFirst()
                 .ifPresent(learner -> progress.line("The console is at " + directory.calls().scheme() + "://"
                         + ClusterPlan.HOST + ":" + plan.httpPort(learner)));
+        sayHowToConnect(directory, plan, progress);
         progress.line(data.hint(plan.memory()
                 ? "Storage is memory: a restarted acceptor stays out until ./synod rejoin, and the log is lost when a"
                         + " majority of"
@@ -91,13 +99,26 @@ public final class UpCommand implements Callable<Integer> {
         return ExitStatus.OK.code();
     }
 
+    /** These lines go to the standard error, because scripts read the standard output as a table. */
+    private static void sayHowToConnect(DataDirectory directory, ClusterPlan plan, Progress progress) {
+        boolean hasTokens = directory.protection().tokens();
+        if (hasTokens) {
+            progress.line(
+                    "The console asks for the token in " + directory.path().resolve(HttpProtection.OPERATOR_TOKEN));
+        }
+        progress.line("Applications connect to " + ApplicationUrl.of(directory, plan).printable());
+        progress.line("That string is" + (hasTokens ? ", with its token," : "") + " in " + directory.urlFile());
+    }
+
     private ClusterPlan startAll(DataDirectory directory, Progress progress) {
         ClusterPlan stopped = directory.stopped();
         ClusterPlan plan = stopped == null ? options.newPlan() : options.planOf(stopped, directory);
         RetentionLimits limits = limitsFor(plan, plan.services());
+        HttpProtection chosen = protection.choose(directory);
         PortOwners.requireFree(plan, plan.services());
         Installation installation = Installation.current();
         ClassArchive archive = ClassArchive.prepare(installation, progress);
+        directory.protect(chosen, progress::line);
         directory.write(plan);
         LocalCluster cluster =
                 new LocalCluster(directory, new ServiceLaunch(installation, directory, plan, archive, limits));
@@ -106,6 +127,7 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private ClusterPlan startMissing(DataDirectory directory, ClusterPlan plan, Progress progress) {
+        protection.requireSameAs(directory);
         List<ServiceName> missing =
                 plan.services().stream().filter(service -> directory.living(service) == null).toList();
         if (missing.isEmpty()) {
@@ -113,6 +135,7 @@ public final class UpCommand implements Callable<Integer> {
                     + directory.living().size() + " processes; see ./synod status, or stop it with ./synod stop");
         }
         options.requireSameAs(plan, directory);
+        directory.writeUrl(plan);
         StartUp startUp = StartUp.prepare(directory, plan, limitsFor(plan, missing), progress, timeoutSeconds);
         startUp.startMissing(missing);
         startUp.awaitVotes(missing).forEach(fault -> progress.line(data.hint(fault)));
