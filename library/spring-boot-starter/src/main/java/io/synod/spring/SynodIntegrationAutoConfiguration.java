@@ -7,6 +7,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.support.locks.LockRegistry;
 
@@ -21,8 +22,10 @@ public class SynodIntegrationAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean(LockRegistry.class)
-    SynodLockRegistry lockRegistry(Synod synod, SynodProperties properties) {
-        return new SynodLockRegistry(new Locks(synod, properties.locks().name()), properties.locks().lease());
+    SynodLockRegistry lockRegistry(Synod synod, SynodProperties properties, Environment environment) {
+        String name = properties.locks().name();
+        return new SynodLockRegistry(new Locks(synod, name), properties.locks().lease(),
+                new SharedLeaderWarning(name, environment)::onObtained);
     }
 
     /** This bean has the name under which Spring Integration looks for a metadata store. */
