@@ -10,6 +10,7 @@ import io.synod.lock.internal.LeaseTerm;
 import io.synod.lock.internal.LockTable;
 import io.synod.lock.internal.LockTable.Holder;
 import io.synod.lock.internal.LocksInMemory;
+import io.synod.lock.internal.Pollers;
 import io.synod.lock.internal.SilenceTimers;
 import io.synod.runtime.thread.PeriodicTask;
 import io.synod.submission.concurrent.Workers;
@@ -17,6 +18,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -39,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * clock. If the last renewal came before the waiting process started, that process uses the timestamps in the log
  * instead.
  *
+ * <p>Waiting writes nothing to the log, even if a caller polls. A process that waits for a lock again within ten
+ * seconds after a wait in vain stays in the queue between its further calls.
+ *
  * <pre>{@code
  * Locks locks = new Locks(synod, "locks");
  * try (Lease lease = locks.acquire("orders")) {
@@ -53,11 +58,22 @@ public final class Locks implements AutoCloseable {
 
     private static final Duration BETWEEN_RENEWALS = Duration.ofMillis(100);
 
+    private record LockId(Synod synod, String name, String key) {}
+
+    /**
+     * Counts the releases that have no outcome yet. A query could overtake such a release and find the lock held, while
+     * a command of the same connection runs after the release, even if another {@code Locks} object sends it.
+     */
+    private static final Map<LockId, Integer> RELEASES_UNDER_WAY = new ConcurrentHashMap<>();
+
+    private final Synod synod;
+    private final String name;
     private final Replicated<LockTable> replicated;
     private final long process = new SecureRandom().nextLong();
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, CompletableFuture<Holder>> waiting = new ConcurrentHashMap<>();
     private final SilenceTimers silenceTimers = new SilenceTimers();
+    private final Pollers pollers = new Pollers();
     private final Set<Lease> held = ConcurrentHashMap.newKeySet();
     private final PeriodicTask renewals = new PeriodicTask("synod-leases");
 
@@ -72,8 +88,10 @@ public final class Locks implements AutoCloseable {
      * @param name the name of the set of locks in the log. All processes that share the locks must use the same name
      */
     public Locks(Synod synod, String name) {
+        this.synod = synod;
+        this.name = name;
         replicated = replicate(synod, name, new LocksInMemory(this::granted, new LocksInMemory.Clocks() {}), this::end);
-        renewals.start(this::renewAll, BETWEEN_RENEWALS, BETWEEN_RENEWALS);
+        renewals.start(this::tick, BETWEEN_RENEWALS, BETWEEN_RENEWALS);
     }
 
     /**
@@ -137,9 +155,8 @@ public final class Locks implements AutoCloseable {
             throws InterruptedException {
         long leaseMillis = Lease.millisOf(lease);
         long waitNanos = Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
-        Acquisition call =
-                new Acquisition(key, leaseMillis, waitNanos, silenceTimers, numbers::incrementAndGet,
-                        System.nanoTime());
+        Acquisition call = new Acquisition(key, leaseMillis, waitNanos, silenceTimers, pollers,
+                numbers::incrementAndGet, System.nanoTime());
         try {
             Step.Granted granted = follow(call, key, leaseMillis);
             if (granted == null) {
@@ -155,7 +172,9 @@ public final class Locks implements AutoCloseable {
             return acquired;
         } catch (InterruptedException | RuntimeException e) {
             boolean interrupted = Thread.interrupted();
-            withdraw(key, call.number());
+            if (call.number() != 0) {
+                withdraw(key, call.number());
+            }
             if (interrupted) {
                 throw (InterruptedException) new InterruptedException(e.getMessage()).initCause(e);
             }
@@ -165,31 +184,37 @@ public final class Locks implements AutoCloseable {
 
     /** Takes the steps of a call. Returns null if the lock did not become free in time. */
     private Step.@Nullable Granted follow(Acquisition call, String key, long leaseMillis) throws InterruptedException {
-        Step step = decide(call::request);
+        Step step = decide(call::begin);
         long registered = 0;
+        CompletableFuture<Holder> turn = new CompletableFuture<>();
         try {
             while (!(step instanceof Step.Granted || step instanceof Step.TimedOut)) {
                 if (registered != call.number()) {
                     waiting.remove(registered);
                     registered = call.number();
-                    waiting.put(registered, new CompletableFuture<>());
+                    turn = new CompletableFuture<>();
+                    waiting.put(registered, turn);
                 }
                 step = take(step, call, key, leaseMillis);
             }
         } finally {
-            waiting.remove(registered);
+            // Another thread's call may already have taken the request over.
+            waiting.remove(registered, turn);
+        }
+        if (step instanceof Step.TimedOut && turn.isDone()) {
+            withdraw(decide(now -> pollers.takeGranted(call.number())));
         }
         return step instanceof Step.Granted granted ? granted : null;
     }
 
     private Step take(Step step, Acquisition call, String key, long leaseMillis) throws InterruptedException {
         return switch (step) {
-            case Step.Acquire(long number, boolean waits) -> {
-                long fence = table().acquire(key, process, number, leaseMillis, waits);
+            case Step.Acquire(long number, long requestedMillis, boolean waits) -> {
+                long fence = table().acquire(key, process, number, requestedMillis, waits);
                 yield decide(now -> call.onFence(fence, now));
             }
-            case Step.Look unused -> {
-                SilenceTimers.Holding holder = holding(key);
+            case Step.Look(boolean isLinearizable) -> {
+                SilenceTimers.Holding holder = holding(key, isLinearizable);
                 yield decide(now -> call.onHolder(holder, now));
             }
             case Step.Expire(long fence, long renewalCount) -> {
@@ -200,6 +225,7 @@ public final class Locks implements AutoCloseable {
                 long fence = awaitTurn(call.number(), nanos);
                 yield decide(now -> call.onAwaited(fence, now));
             }
+            case Step.AskPlace(long number) -> call.onQueued(replicated.read().mayKeepPlace(key, process, number));
             case Step.AskQueued(long number) -> call.onQueued(replicated.local().isWaiting(key, process, number));
             case Step.Leave(long number) -> {
                 long fence = table().leave(key, process, number);
@@ -216,15 +242,18 @@ public final class Locks implements AutoCloseable {
         };
     }
 
-    /** Gives an acquisition the present time. The acquisitions of all threads share {@link #silenceTimers}. */
-    private Step decide(LongFunction<Step> decision) {
+    /** Gives a decision the present time. All threads share {@link #silenceTimers} and {@link #pollers}. */
+    private <T> T decide(LongFunction<T> decision) {
         synchronized (silenceTimers) {
             return decision.apply(System.nanoTime());
         }
     }
 
-    private SilenceTimers.@Nullable Holding holding(String key) {
-        Holder holder = replicated.local().holder(key);
+    private SilenceTimers.@Nullable Holding holding(String key, boolean isLinearizable) {
+        if (isLinearizable && RELEASES_UNDER_WAY.containsKey(new LockId(synod, name, key))) {
+            return null;
+        }
+        Holder holder = (isLinearizable ? replicated.read() : replicated.local()).holder(key);
         return holder == null ? null
                 : new SilenceTimers.Holding(holder.fence(), holder.renewals(), holder.leaseMillis(),
                         replicated.local().silentMillis(key, holder.fence(), holder.renewals()));
@@ -236,7 +265,7 @@ public final class Locks implements AutoCloseable {
      */
     private void withdraw(String key, long number) {
         try {
-            var unused = replicated.async(table -> table.leave(key, process, number)).thenAccept(fence -> {
+            var unused = replicated.asyncWithNext(table -> table.leave(key, process, number)).thenAccept(fence -> {
                 if (fence != 0) {
                     releasing.execute(() -> release(key, fence));
                 }
@@ -246,10 +275,21 @@ public final class Locks implements AutoCloseable {
         }
     }
 
+    private void withdraw(List<Pollers.Request> requests) {
+        requests.forEach(request -> withdraw(request.key(), request.number()));
+    }
+
     private void granted(Holder holder) {
-        CompletableFuture<Holder> turn = holder.process() == process ? waiting.get(holder.number()) : null;
+        if (holder.process() != process) {
+            return;
+        }
+        CompletableFuture<Holder> turn = waiting.get(holder.number());
         if (turn != null) {
             turn.complete(holder);
+        }
+        // A call that ends just now either finds its turn completed, or has already handed its request to the pollers.
+        for (Pollers.Request unwanted : decide(now -> pollers.takeGranted(holder.number()))) {
+            releasing.execute(() -> release(unwanted.key(), holder.fence()));
         }
     }
 
@@ -266,6 +306,11 @@ public final class Locks implements AutoCloseable {
 
     private static RefusedException closed() {
         return new RefusedException(RefusedException.Reason.CLOSED, "these Locks or their Synod were closed");
+    }
+
+    private void tick() {
+        renewAll();
+        withdraw(decide(pollers::takeAbandoned));
     }
 
     private void renewAll() {
@@ -295,17 +340,22 @@ public final class Locks implements AutoCloseable {
 
     private void release(String key, long fence) {
         try {
-            var unused = replicated.asyncWithNext(table -> table.release(key, fence));
+            CompletableFuture<Boolean> released = replicated.asyncWithNext(table -> table.release(key, fence));
+            LockId lock = new LockId(synod, name, key);
+            RELEASES_UNDER_WAY.merge(lock, 1, Integer::sum);
+            var unused = released.whenComplete((wasHeld, failure) -> RELEASES_UNDER_WAY.computeIfPresent(lock,
+                    (same, count) -> count == 1 ? null : count - 1));
         } catch (SynodException ignored) {
             // The copy has stopped, and has reported that. The lease will run out by itself.
         }
     }
 
-    /** Stops the renewals, and fails the calls that wait for a lock. */
+    /** Stops the renewals, fails the calls that wait for a lock, and gives up the places of pollers. */
     private void end() {
         isEnded = true;
         renewals.close();
         waiting.values().forEach(turn -> turn.completeExceptionally(new IllegalStateException("closed")));
+        withdraw(decide(now -> pollers.takeAll()));
         releasing.endThreads();
     }
 

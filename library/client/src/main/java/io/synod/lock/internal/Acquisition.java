@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Decides the steps of one call that acquires a lock. Each method takes the result of the last step and returns the
  * next step. If a step fails, the caller withdraws the request with the present {@link #number}. All times are of one
  * monotonic clock.
+ *
+ * <p>Asking again for a lock that is still held writes nothing to the log. A call that does not wait reads the holder
+ * first. A call that waits takes over the request that {@link Pollers} has kept from the call before.
  */
 @Deterministic
 public final class Acquisition {
@@ -20,14 +23,20 @@ public final class Acquisition {
     /** Without this limit, a call would never return for a lease that is shorter than a round trip. */
     private static final int CONFIRMATIONS_MAX = 3;
 
+    /**
+     * A poller's request asks for no longer a lease, and the call extends the lease when it gets the lock. So a process
+     * that ends between two calls does not block the lock for a lease of hours.
+     */
+    private static final long POLLER_LEASE_MILLIS_MAX = 10_000;
+
     /** What the caller does next. */
     public sealed interface Step {
 
         /** Runs the command {@code acquire}, for {@link #onFence}. */
-        record Acquire(long number, boolean waits) implements Step {}
+        record Acquire(long number, long leaseMillis, boolean waits) implements Step {}
 
         /** Reads the lock's holder from this process's copy, for {@link #onHolder}. */
-        record Look() implements Step {}
+        record Look(boolean isLinearizable) implements Step {}
 
         /** Runs the command {@code expire}, for {@link #onExpired}. */
         record Expire(long fence, long renewals) implements Step {}
@@ -37,6 +46,9 @@ public final class Acquisition {
 
         /** Asks this process's copy whether the request is in the queue, for {@link #onQueued}. */
         record AskQueued(long number) implements Step {}
+
+        /** Makes the linearizable query {@code mayKeepPlace}, for {@link #onQueued}. */
+        record AskPlace(long number) implements Step {}
 
         /** Runs the command {@code leave}, for {@link #onFence}. */
         record Leave(long number) implements Step {}
@@ -59,10 +71,16 @@ public final class Acquisition {
     private final boolean waits;
     private final long deadlineNanos;
     private final SilenceTimers silenceTimers;
+    private final Pollers pollers;
     private final LongSupplier numbers;
 
     private long number;
     private long sentNanos;
+    private long requestedMillis;
+    private boolean isPolling;
+    private long pauseNanos;
+    /** Whether an earlier call has made the present request. */
+    private boolean isInherited;
     private boolean isFirstAnswer;
     private long fence;
     private @Nullable LeaseTerm term;
@@ -70,34 +88,61 @@ public final class Acquisition {
 
     /**
      * @param waitNanos how long the call waits for the lock; from 0 to half of the greatest number
-     * @param numbers gives each request of the process a number of its own
+     * @param numbers gives each request of the process a positive number of its own
      */
-    public Acquisition(String key, long leaseMillis, long waitNanos, SilenceTimers silenceTimers, LongSupplier numbers,
-            long nowNanos) {
+    public Acquisition(String key, long leaseMillis, long waitNanos, SilenceTimers silenceTimers, Pollers pollers,
+            LongSupplier numbers, long nowNanos) {
         this.key = key;
         this.leaseMillis = leaseMillis;
         this.waits = waitNanos > 0;
         this.deadlineNanos = nowNanos + waitNanos;
         this.silenceTimers = silenceTimers;
+        this.pollers = pollers;
         this.numbers = numbers;
     }
 
-    /** Returns the number of the present request. */
+    /** Returns the number of the present request; 0 if the call has made none. */
     public long number() {
         return number;
     }
 
-    /** Returns the first step of a request. */
-    public Step request(long nowNanos) {
-        number = numbers.getAsLong();
+    /** Returns the first step of the call. */
+    public Step begin(long nowNanos) {
+        Pollers.Pause pause = pollers.resume(key);
+        if (pause != null && waits) {
+            isPolling = true;
+            pauseNanos = nowNanos - pause.beganNanos();
+        }
+        Pollers.Request kept = pause == null ? null : pause.kept();
+        if (kept == null) {
+            return !waits && silenceTimers.wasHeld(key) ? new Step.Look(true) : request(nowNanos);
+        }
+        number = kept.number();
+        sentNanos = kept.sentNanos();
+        requestedMillis = kept.leaseMillis();
+        isInherited = true;
+        // A call that does not wait must not be refused because its own process's request has just got the lock.
+        return waits ? new Step.AskPlace(number) : new Step.Leave(number);
+    }
+
+    private Step request(long nowNanos) {
+        number = isPolling ? -numbers.getAsLong() : numbers.getAsLong();
         sentNanos = nowNanos;
         isFirstAnswer = true;
-        return new Step.Acquire(number, waits);
+        isInherited = false;
+        requestedMillis = isPolling ? Math.min(leaseMillis, POLLER_LEASE_MILLIS_MAX) : leaseMillis;
+        return new Step.Acquire(number, requestedMillis, waits);
     }
 
     /** The lock was not granted, or was granted and lost again before this process learned of the grant. */
     private Step again(long nowNanos) {
-        return nowNanos - deadlineNanos >= 0 ? new Step.TimedOut() : request(nowNanos);
+        if (isInherited || nowNanos - deadlineNanos < 0) {
+            return request(nowNanos);
+        }
+        if (waits) {
+            pollers.onLeft(key, nowNanos);
+        }
+        return new Step.TimedOut();
     }
 
     /** Takes the fencing number that a command has returned; 0 if the request does not have the lock. */
@@ -107,7 +152,7 @@ public final class Acquisition {
         if (granted != 0) {
             return grant(granted, nowNanos);
         }
-        return looks ? new Step.Look() : again(nowNanos);
+        return looks ? new Step.Look(false) : again(nowNanos);
     }
 
     /** Takes the holder; null if the lock is free. A holder that was silent for its whole lease loses the lock. */
@@ -127,9 +172,16 @@ public final class Acquisition {
 
     private Step afterLook(long leaseLeftNanos, long nowNanos) {
         if (!waits) {
-            return leaseLeftNanos > 0 ? new Step.TimedOut() : new Step.Acquire(number, false);
+            if (leaseLeftNanos > 0) {
+                return new Step.TimedOut();
+            }
+            return number == 0 ? request(nowNanos) : new Step.Acquire(number, requestedMillis, false);
         }
         long leftNanos = deadlineNanos - nowNanos;
+        if (leftNanos <= 0 && isPolling && leaseLeftNanos > 0) {
+            pollers.keep(new Pollers.Request(key, number, requestedMillis, sentNanos), pauseNanos, nowNanos);
+            return new Step.TimedOut();
+        }
         return leftNanos <= 0 ? new Step.Leave(number)
                 : new Step.Await(Math.min(leftNanos, Math.clamp(leaseLeftNanos, LOOK_NANOS_MIN, LOOK_NANOS_MAX)));
     }
@@ -144,19 +196,21 @@ public final class Acquisition {
      * may have skipped the grant by loading a snapshot. The command {@code leave} then returns the fencing number.
      */
     public Step onQueued(boolean isQueued) {
-        return isQueued ? new Step.Look() : new Step.Leave(number);
+        return isQueued ? new Step.Look(false) : new Step.Leave(number);
     }
 
     /**
      * The lease counts from the request, because this process cannot tell when the lock was granted. After a long wait,
-     * little or nothing of that lease is left, so it is renewed first.
+     * little or nothing of that lease is left, so it is renewed first. So is a lease that counts from before this call,
+     * or that has another length than the caller wants.
      */
     private Step grant(long granted, long nowNanos) {
-        LeaseTerm begun = new LeaseTerm(sentNanos, leaseMillis);
+        LeaseTerm begun = new LeaseTerm(sentNanos, requestedMillis);
         fence = granted;
         term = begun;
         confirmations = 0;
-        return begun.isRenewalDue(nowNanos) ? confirm(begun, nowNanos) : hold(begun);
+        boolean renews = isInherited || requestedMillis != leaseMillis || begun.isRenewalDue(nowNanos);
+        return renews ? confirm(begun, nowNanos) : hold(begun);
     }
 
     private Step confirm(LeaseTerm begun, long nowNanos) {

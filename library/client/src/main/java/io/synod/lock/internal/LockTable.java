@@ -15,7 +15,7 @@ public interface LockTable {
      * The holder of a lock.
      *
      * @param process the random id of the process that asked for the lock
-     * @param number the number that the process gave its request
+     * @param number the number that the process gave its request; negative for the request of a poller
      * @param fence the fencing number, which identifies this grant of the lock and is higher than all earlier ones
      * @param renewals how often the holder has renewed the lock
      * @param leaseMillis how long the holder keeps the lock without a renewal
@@ -55,6 +55,10 @@ public interface LockTable {
     /** Returns whether a request is in the lock's queue. */
     @Query
     boolean isWaiting(String key, long process, long number);
+
+    /** Returns whether a request is in the lock's queue, with none but requests of {@link Pollers} behind it. */
+    @Query
+    boolean mayKeepPlace(String key, long process, long number);
 
     /**
      * Returns how many milliseconds have passed since the holder got or last renewed the lock, as far as this copy

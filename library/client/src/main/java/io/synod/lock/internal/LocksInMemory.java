@@ -184,6 +184,13 @@ public final class LocksInMemory implements LockTable {
     }
 
     @Override
+    public boolean mayKeepPlace(String key, long process, long number) {
+        Lock lock = locks.get(key);
+        return lock != null && lock.waiting.reversed().stream().takeWhile(waiting -> waiting.number < 0)
+                .anyMatch(waiting -> waiting.process == process && waiting.number == number);
+    }
+
+    @Override
     public @Nullable Holder holder(String key) {
         Lock lock = locks.get(key);
         return lock == null ? null : lock.holder;

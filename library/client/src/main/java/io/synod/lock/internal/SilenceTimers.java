@@ -17,7 +17,7 @@ public final class SilenceTimers {
      */
     public record Holding(long fence, long renewals, long leaseMillis, long silentMillis) {}
 
-    /** A holder's fencing number and count of renewals, and the time at which this process first saw the two. */
+    /** A holder's fencing number and count of renewals, and a time since which it has been silent. */
     private record Seen(long fence, long renewals, long sinceNanos) {}
 
     private final Map<String, Seen> seen = new LinkedHashMap<>();
@@ -25,12 +25,18 @@ public final class SilenceTimers {
     /** Returns the nanoseconds that are left of a holder's lease; 0 if the lease has run out. */
     long leftNanos(String key, Holding holder, long nowNanos) {
         Seen last = seen.get(key);
-        if (last == null || last.fence != holder.fence || last.renewals != holder.renewals) {
-            last = new Seen(holder.fence, holder.renewals, nowNanos);
-            seen.put(key, last);
+        long silentNanos = TimeUnit.MILLISECONDS.toNanos(holder.silentMillis);
+        if (last != null && last.fence == holder.fence && last.renewals == holder.renewals) {
+            silentNanos = Math.max(silentNanos, nowNanos - last.sinceNanos);
         }
-        long silentNanos = Math.max(nowNanos - last.sinceNanos, TimeUnit.MILLISECONDS.toNanos(holder.silentMillis));
+        // The log's time stands still while nobody writes, so this process's clock counts on from what the log told.
+        seen.put(key, new Seen(holder.fence, holder.renewals, nowNanos - silentNanos));
         return Math.max(0, TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis) - silentNanos);
+    }
+
+    /** Returns whether the last call that asked for a lock has found it held. */
+    boolean wasHeld(String key) {
+        return seen.containsKey(key);
     }
 
     /** Says that a lock is free, or held by this process. */

@@ -14,13 +14,29 @@ class AcquisitionTests {
     private static final Holding OTHER = new Holding(4, 0, LEASE_MILLIS, 0);
 
     private final SilenceTimers silenceTimers = new SilenceTimers();
+    private final Pollers pollers = new Pollers();
     private long numbers;
+
+    private Acquisition call(long leaseMillis, long waitNanos, long nowNanos) {
+        return new Acquisition("a", leaseMillis, waitNanos, silenceTimers, pollers, () -> ++numbers, nowNanos);
+    }
+
+    /** Waits in vain twice. Request -2 then stays in the queue, from the second 2 on. */
+    private void pollTwice(long leaseMillis, long requestedMillis) {
+        Acquisition first = refused(SECOND, 0);
+        assertThat(first.onHolder(OTHER, SECOND)).isEqualTo(new Step.Leave(1));
+        assertThat(first.onFence(0, SECOND)).isEqualTo(new Step.TimedOut());
+        Acquisition second = call(leaseMillis, SECOND, SECOND);
+        assertThat(second.begin(SECOND)).isEqualTo(new Step.Acquire(-2, requestedMillis, true));
+        assertThat(second.onFence(0, SECOND)).isEqualTo(new Step.Look(false));
+        assertThat(second.onHolder(OTHER, 2 * SECOND)).isEqualTo(new Step.TimedOut());
+    }
 
     /** Returns a call that has found the lock held. */
     private Acquisition refused(long waitNanos, long nowNanos) {
-        Acquisition call = new Acquisition("a", LEASE_MILLIS, waitNanos, silenceTimers, () -> ++numbers, nowNanos);
-        assertThat(call.request(nowNanos)).isEqualTo(new Step.Acquire(numbers, waitNanos > 0));
-        assertThat(call.onFence(0, nowNanos)).isEqualTo(new Step.Look());
+        Acquisition call = call(LEASE_MILLIS, waitNanos, nowNanos);
+        assertThat(call.begin(nowNanos)).isEqualTo(new Step.Acquire(numbers, LEASE_MILLIS, waitNanos > 0));
+        assertThat(call.onFence(0, nowNanos)).isEqualTo(new Step.Look(false));
         return call;
     }
 
@@ -32,9 +48,10 @@ class AcquisitionTests {
     void callsThatDoNotWaitMeasureAHoldersSilenceTogether() {
         assertThat(refused(0, 0).onHolder(OTHER, 0)).isEqualTo(new Step.TimedOut());
 
-        Acquisition later = refused(0, 3 * SECOND);
+        Acquisition later = call(LEASE_MILLIS, 0, 3 * SECOND);
+        assertThat(later.begin(3 * SECOND)).isEqualTo(new Step.Look(true));
         assertThat(later.onHolder(OTHER, 3 * SECOND)).isEqualTo(new Step.Expire(4, 0));
-        assertThat(later.onExpired(3 * SECOND)).isEqualTo(new Step.Acquire(2, false));
+        assertThat(later.onExpired(3 * SECOND)).isEqualTo(new Step.Acquire(2, LEASE_MILLIS, false));
         assertThat(later.onFence(5, 3 * SECOND)).isInstanceOfSatisfying(Step.Granted.class,
                 granted -> assertThat(granted.fence()).isEqualTo(5));
     }
@@ -54,7 +71,7 @@ class AcquisitionTests {
 
         assertThat(call.onHolder(OTHER, 0)).isEqualTo(new Step.Await(SECOND / 2));
         assertThat(call.onAwaited(0, SECOND / 2)).isEqualTo(new Step.AskQueued(1));
-        assertThat(call.onQueued(true)).isEqualTo(new Step.Look());
+        assertThat(call.onQueued(true)).isEqualTo(new Step.Look(false));
         assertThat(call.onHolder(OTHER, SECOND / 2)).isEqualTo(new Step.Leave(1));
         assertThat(call.onFence(0, SECOND / 2)).isEqualTo(new Step.TimedOut());
     }
@@ -65,7 +82,8 @@ class AcquisitionTests {
 
         assertThat(call.onQueued(false)).isEqualTo(new Step.Leave(1));
         assertThat(call.onFence(5, SECOND)).isEqualTo(renew(SECOND));
-        assertThat(call.onRenewed(renew(SECOND).renewal(), false, SECOND)).isEqualTo(new Step.Acquire(2, true));
+        assertThat(call.onRenewed(renew(SECOND).renewal(), false, SECOND))
+                .isEqualTo(new Step.Acquire(2, LEASE_MILLIS, true));
     }
 
     @Test
@@ -76,5 +94,47 @@ class AcquisitionTests {
         assertThat(call.onRenewed(renew(4 * SECOND).renewal(), true, 8 * SECOND)).isEqualTo(renew(8 * SECOND));
         assertThat(call.onRenewed(renew(8 * SECOND).renewal(), true, 12 * SECOND)).isEqualTo(renew(12 * SECOND));
         assertThat(call.onRenewed(renew(12 * SECOND).renewal(), true, 16 * SECOND)).isEqualTo(new Step.Unconfirmed());
+    }
+
+    @Test
+    void aSilenceThatTheLogHasToldGrowsWhileNobodyWrites() {
+        Holding silent = new Holding(4, 0, LEASE_MILLIS, 2_000);
+        Acquisition call = refused(60 * SECOND, 0);
+        assertThat(call.onHolder(silent, 0)).isEqualTo(new Step.Await(SECOND));
+
+        assertThat(call.onHolder(silent, SECOND)).isEqualTo(new Step.Expire(4, 0));
+    }
+
+    @Test
+    void aPollerRunsNoCommandAndLosesItsPlaceWhenItStaysAway() {
+        pollTwice(LEASE_MILLIS, LEASE_MILLIS);
+        Acquisition third = call(LEASE_MILLIS, SECOND / 2, 5 * SECOND / 2);
+
+        assertThat(third.begin(5 * SECOND / 2)).isEqualTo(new Step.AskPlace(-2));
+        assertThat(pollers.takeGranted(-2)).as("the call has the request").isEmpty();
+        assertThat(third.onQueued(true)).isEqualTo(new Step.Look(false));
+        assertThat(third.onHolder(OTHER, 3 * SECOND)).isEqualTo(new Step.TimedOut());
+
+        assertThat(pollers.takeAbandoned(5 * SECOND - 1)).isEmpty();
+        assertThat(pollers.takeAbandoned(5 * SECOND)).extracting(Pollers.Request::number).containsExactly(-2L);
+    }
+
+    @Test
+    void aPollerQueuesForAShortLeaseAndExtendsItWhenItGetsTheLock() {
+        long hour = 3_600_000;
+        pollTwice(hour, 10_000);
+        Acquisition third = call(hour, SECOND, 2 * SECOND);
+        assertThat(third.begin(2 * SECOND)).isEqualTo(new Step.AskPlace(-2));
+
+        assertThat(third.onAwaited(5, 2 * SECOND)).isEqualTo(new Step.Renew(5, new Renewal(hour, 2 * SECOND, 1)));
+    }
+
+    @Test
+    void aCallThatDoesNotWaitEndsAKeptRequestAndThenAsksForItself() {
+        pollTwice(LEASE_MILLIS, LEASE_MILLIS);
+        Acquisition third = call(LEASE_MILLIS, 0, 2 * SECOND);
+
+        assertThat(third.begin(2 * SECOND)).isEqualTo(new Step.Leave(-2));
+        assertThat(third.onFence(0, 2 * SECOND)).isEqualTo(new Step.Acquire(3, LEASE_MILLIS, false));
     }
 }

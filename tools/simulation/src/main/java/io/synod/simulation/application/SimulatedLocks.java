@@ -1,6 +1,7 @@
 package io.synod.simulation.application;
 
 import io.synod.internal.Failure;
+import io.synod.internal.replicate.object.CallResult;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import io.synod.lock.internal.Acquisition;
@@ -8,8 +9,10 @@ import io.synod.lock.internal.Acquisition.Step;
 import io.synod.lock.internal.LeaseTerm;
 import io.synod.lock.internal.LockTable;
 import io.synod.lock.internal.LocksInMemory;
+import io.synod.lock.internal.Pollers;
 import io.synod.lock.internal.SilenceTimers;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +29,7 @@ final class SimulatedLocks {
     private final SimulatedCopy<LockTable> copy;
     private final long id;
     private final SilenceTimers silenceTimers = new SilenceTimers();
+    private final Pollers pollers = new Pollers();
 
     /** Holds the grants that requests wait for, by the requests' numbers. */
     private final Map<Long, CompletableFuture<Long>> turns = new HashMap<>();
@@ -101,12 +105,43 @@ final class SimulatedLocks {
             }
         });
         this.copy = new SimulatedCopy<>(process, check, LockTable.class, table, _ -> {}, stopped);
+        process.after(RENEWAL_NANOS, this::withdrawAbandoned);
     }
 
     private void granted(LockTable.Holder holder) {
         CompletableFuture<Long> turn = holder.process() == id ? turns.get(holder.number()) : null;
         if (turn != null) {
             turn.complete(holder.fence());
+            pollers.takeGranted(holder.number())
+                    .forEach(unwanted -> process.after(0, () -> release(unwanted.key(), holder.fence())));
+        }
+    }
+
+    private void withdrawAbandoned() {
+        withdraw(pollers.takeAbandoned(process.nowNanos()));
+        process.after(RENEWAL_NANOS, this::withdrawAbandoned);
+    }
+
+    private void withdraw(List<Pollers.Request> requests) {
+        requests.forEach(request -> withdraw(request.key(), request.number()));
+    }
+
+    /** Withdraws a request, which could otherwise still get the lock. */
+    private void withdraw(String key, long number) {
+        copy.command(table -> table.leave(key, id, number), result -> {
+            long fence = Results.valueOf(result, Long.class);
+            if (fence != 0) {
+                release(key, fence);
+            }
+        }, _ -> {});
+    }
+
+    private void query(boolean isLinearizable, Consumer<LockTable> query, Consumer<CallResult> done,
+            Consumer<Failure> failed) {
+        if (isLinearizable) {
+            copy.read(query, done, failed);
+        } else {
+            copy.local(query, done, failed);
         }
     }
 
@@ -116,26 +151,25 @@ final class SimulatedLocks {
     }
 
     void close(Runnable closed) {
+        withdraw(pollers.takeAll());
         copy.close(closed);
     }
 
     /** @param ended takes the lease, or nothing if the lock did not become free in time or the call has failed */
     void tryAcquire(String key, long waitNanos, long leaseMillis, Consumer<Optional<Held>> ended) {
-        Acquisition call =
-                new Acquisition(key, leaseMillis, waitNanos, silenceTimers, () -> ++numbers, process.nowNanos());
-        new Acquiring(key, leaseMillis, call, ended).take(call.request(process.nowNanos()));
+        Acquisition call = new Acquisition(key, leaseMillis, waitNanos, silenceTimers, pollers, () -> ++numbers,
+                process.nowNanos());
+        new Acquiring(key, call, ended).take(call.begin(process.nowNanos()));
     }
 
     /** One call that acquires a lock. */
     private final class Acquiring {
         private final String key;
-        private final long leaseMillis;
         private final Acquisition call;
         private final Consumer<Optional<Held>> ended;
 
-        Acquiring(String key, long leaseMillis, Acquisition call, Consumer<Optional<Held>> ended) {
+        Acquiring(String key, Acquisition call, Consumer<Optional<Held>> ended) {
             this.key = key;
-            this.leaseMillis = leaseMillis;
             this.call = call;
             this.ended = ended;
         }
@@ -143,9 +177,9 @@ final class SimulatedLocks {
         void take(Step step) {
             CompletableFuture<Long> turn = turns.computeIfAbsent(call.number(), _ -> new CompletableFuture<>());
             switch (step) {
-                case Step.Acquire(long number, boolean waits) ->
+                case Step.Acquire(long number, long leaseMillis, boolean waits) ->
                         askForFence(table -> table.acquire(key, id, number, leaseMillis, waits));
-                case Step.Look _ -> copy.local(table -> table.holder(key),
+                case Step.Look(boolean isLinearizable) -> query(isLinearizable, table -> table.holder(key),
                         holder -> look(Results.nullableValueOf(holder, LockTable.Holder.class)), this::failed);
                 case Step.Expire(long fence, long renewals) -> copy.command(table -> table.expire(key, fence, renewals),
                         _ -> take(call.onExpired(process.nowNanos())), this::failed);
@@ -154,6 +188,8 @@ final class SimulatedLocks {
                     process.after(nanos, () -> waited.complete(0L));
                     process.when(waited, fence -> take(call.onAwaited(fence, process.nowNanos())), this::failed);
                 }
+                case Step.AskPlace(long number) -> copy.read(table -> table.mayKeepPlace(key, id, number),
+                        keeps -> take(call.onQueued(Results.valueOf(keeps, Boolean.class))), this::failed);
                 case Step.AskQueued(long number) -> copy.local(table -> table.isWaiting(key, id, number),
                         isQueued -> take(call.onQueued(Results.valueOf(isQueued, Boolean.class))), this::failed);
                 case Step.Leave(long number) -> askForFence(table -> table.leave(key, id, number));
@@ -162,7 +198,12 @@ final class SimulatedLocks {
                         held -> take(call.onRenewed(renewal, Results.valueOf(held, Boolean.class), process.nowNanos())),
                         this::failed);
                 case Step.Granted granted -> ended.accept(Optional.of(new Held(key, granted)));
-                case Step.TimedOut _ -> ended.accept(Optional.empty());
+                case Step.TimedOut _ -> {
+                    if (turn.isDone()) {
+                        withdraw(pollers.takeGranted(call.number()));
+                    }
+                    ended.accept(Optional.empty());
+                }
                 case Step.Unconfirmed _ -> failed(new Failure("the lease ran out before it was confirmed"));
             }
         }
@@ -183,16 +224,11 @@ final class SimulatedLocks {
                     this::failed);
         }
 
-        /** Withdraws the request, which could otherwise still get the lock. */
         private void failed(Failure why) {
             process.note("has not got " + key + ": " + why.getMessage());
-            long number = call.number();
-            copy.command(table -> table.leave(key, id, number), result -> {
-                long fence = Results.valueOf(result, Long.class);
-                if (fence != 0) {
-                    release(key, fence);
-                }
-            }, _ -> {});
+            if (call.number() != 0) {
+                withdraw(key, call.number());
+            }
             ended.accept(Optional.empty());
         }
     }
