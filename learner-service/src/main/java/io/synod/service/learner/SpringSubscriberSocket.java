@@ -4,11 +4,30 @@ import io.synod.node.reading.subscription.SubscriberSocket;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.WebSocketSession;
 
 /** A subscriber's WebSocket in Spring and Tomcat. */
-record SpringSubscriberSocket(WebSocketSession socket, RemoteEndpoint.Basic remote) implements SubscriberSocket {
+final class SpringSubscriberSocket implements SubscriberSocket {
+
+    private final WebSocketSession socket;
+    private final RemoteEndpoint.Basic remote;
+    /** The subscriber's thread, which pings before it sends anything else. */
+    private volatile @Nullable Thread sender;
+
+    SpringSubscriberSocket(WebSocketSession socket, RemoteEndpoint.Basic remote) {
+        this.socket = socket;
+        this.remote = remote;
+    }
+
+    /** Ends a send that waits for the client. Any thread may call it. */
+    void interruptSender() {
+        Thread thread = sender;
+        if (thread != null) {
+            thread.interrupt();
+        }
+    }
 
     @Override
     public String id() {
@@ -37,6 +56,7 @@ record SpringSubscriberSocket(WebSocketSession socket, RemoteEndpoint.Basic remo
 
     @Override
     public void ping() throws IOException {
+        sender = Thread.currentThread();
         remote.sendPing(ByteBuffer.allocate(0));
         // Where frames are batched the ping would stay with them, and the answer would be waited for in vain.
         remote.flushBatch();

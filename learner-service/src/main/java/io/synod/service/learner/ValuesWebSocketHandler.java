@@ -5,7 +5,6 @@ import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
-import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.Subscription;
 import io.synod.node.reading.subscription.SubscriptionEnd;
@@ -64,7 +63,7 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
             throw new IllegalStateException("a WebSocket that came by no handshake of ours");
         }
         session.getUserProperties().put(SEND_TIMEOUT, TimeUnit.NANOSECONDS.toMillis(silenceNanosMax));
-        SubscriberSocket connection = new SpringSubscriberSocket(socket, session.getBasicRemote());
+        SpringSubscriberSocket connection = new SpringSubscriberSocket(socket, session.getBasicRemote());
         String protocol = String.valueOf(socket.getAcceptedProtocol());
         boolean binary = Frames.PROTOCOLS.contains(protocol);
         session.getBasicRemote().setBatchingAllowed(!binary);
@@ -74,7 +73,8 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
                 silenceNanosMax, subscriber -> {
                     socket.getAttributes().put(SUBSCRIBER, subscriber);
                     socket.getAttributes().put(WATCH,
-                            SocketTokens.watch(socket, () -> subscriber.stop(SubscriptionEnd.Kind.TOKEN_ENDED)));
+                            SocketTokens.watch(socket, () -> subscriber.stop(SubscriptionEnd.Kind.TOKEN_ENDED),
+                                    connection::interruptSender));
                 });
     }
 

@@ -215,7 +215,7 @@ final class OpenApiDocument {
                 "Where tokens are in force: no token, or a wrong one",
                 call + " takes a token of the role " + right.label() + ", as 'Authorization: Bearer TOKEN'", "{}"));
         if (right != HttpRole.READER) {
-            problems.add(new Call.Problem(403, List.of(ProblemType.ROLE_TOO_SMALL), 
+            problems.add(new Call.Problem(403, List.of(ProblemType.ROLE_TOO_SMALL),
                     "The token's role is too small, or its prefixes do not cover the request",
                     call + " takes the role " + right.label() + ", and the token of dashboard has the role reader",
                     "{}"));

@@ -71,8 +71,9 @@ final class Submitter implements EndingWebSocket {
 
     void start() {
         submitters.enter(this);
-        TokenWatch watch = SocketTokens.watch(socket, () -> end(SocketTokens.ENDED));
         Thread.ofVirtual().name("submitter-" + socket.getId()).start(() -> {
+            TokenWatch watch =
+                    SocketTokens.watch(socket, () -> end(SocketTokens.ENDED), Thread.currentThread()::interrupt);
             try {
                 close(send());
             } catch (IOException | IllegalStateException e) {

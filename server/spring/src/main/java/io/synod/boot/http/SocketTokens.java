@@ -33,10 +33,14 @@ public final class SocketTokens {
      * Watches the token of a WebSocket. Close the watch when the WebSocket has ended.
      *
      * @param end begins an orderly end, without blocking. If that end takes too long, the WebSocket is closed anyway
+     * @param afterAbort must then interrupt the thread that sends, which Tomcat leaves waiting on the closed socket
      */
-    public static TokenWatch watch(WebSocketSession socket, Runnable end) {
+    public static TokenWatch watch(WebSocketSession socket, Runnable end, Runnable afterAbort) {
         return TokenWatch.start(callerOf(socket), end,
-                () -> Thread.ofVirtual().name("closing-" + socket.getId()).start(() -> close(socket)));
+                () -> Thread.ofVirtual().name("closing-" + socket.getId()).start(() -> {
+                    close(socket);
+                    afterAbort.run();
+                }));
     }
 
     private static void close(WebSocketSession socket) {

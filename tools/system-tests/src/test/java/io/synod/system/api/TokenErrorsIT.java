@@ -52,7 +52,7 @@ class TokenErrorsIT {
                     case DescribedErrors.ROLE_TOO_SMALL -> {
                         Await.until("tokens of this address are looked at again", SOON,
                                 () -> call(cluster, error, small).statusCode() != 429);
-                        errors.expect(error, call(cluster, error, small), 
+                        errors.expect(error, call(cluster, error, small),
                                 errors.detailOf(error).contains("is limited to") ? "the token of shop may not"
                                         : "the token of shop has the role reader");
                     }
