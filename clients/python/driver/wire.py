@@ -5,6 +5,7 @@ import json
 import logging
 import sys
 import threading
+from pathlib import Path
 from typing import Any
 
 import synod
@@ -34,13 +35,14 @@ def tell(request: Request, **members: object) -> None:
         print(line, flush=True)
 
 
-def client_of(request: Request) -> tuple[str, int, str]:
+def client_of(request: Request) -> tuple[object, ...]:
     """Returns what tells the client objects apart."""
-    return request["url"], request["timeoutMillis"], request["codec"]
+    return request["url"], request.get("tokenFile"), request["timeoutMillis"], request["codec"]
 
 
 def options_of(request: Request) -> dict[str, Any]:
-    return {"codec": _CODECS[request["codec"]], "timeout": request["timeoutMillis"] / 1000}
+    tokens = Path(request["tokenFile"]).read_text if "tokenFile" in request else None
+    return {"codec": _CODECS[request["codec"]], "timeout": request["timeoutMillis"] / 1000, "tokens": tokens}
 
 
 def start_of(request: Request) -> synod.Position | None:

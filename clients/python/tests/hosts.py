@@ -188,6 +188,10 @@ class MockHost(ThreadingHTTPServer):
         self.takes_appends = True
         self.serves_reads = True
         self.token: str | None = None
+        self.granted_stream: str | None = None
+        """If present, the token may append only to this stream."""
+        self.refusals = 0
+        self.on_written: Callable[[], None] | None = None
         self.faults: list[Fault] = []
         """What happens to the next appends."""
         self.is_outdated = False
@@ -229,12 +233,17 @@ class MockHost(ThreadingHTTPServer):
     def write(self, append: Json, key: str) -> Json:
         self.running.wait()
         self.has_quorum.wait()
+        if self.granted_stream and any(value["streams"] != [self.granted_stream] for value in append["values"]):
+            self.refusals += 1
+            return {"problem": "role-too-small"}
         fault = self.faults.pop(0) if self.faults else None
         if fault == "overloaded":
             return {"problem": fault}
         if fault == "restore":
             self.log.restore(1)
         outcome = self.log.write(append, key)
+        if on_written := self.on_written:
+            on_written()
         if not self.is_outdated:
             outcome["logId"] = self.log.id
         if fault == "lose-outcome":
@@ -262,7 +271,7 @@ class _Handler(BaseHTTPRequestHandler):
         host, log, url = self.server, self.server.log, urlsplit(self.path)
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         host.running.wait()
-        if host.token and self.headers["Authorization"] != f"Bearer {host.token}":
+        if self._has_wrong_token():
             self._answer({"problem": "wrong-token"})
         elif url.path == "/ws/submit" and host.takes_appends:
             self._take_frames(parse_qs(url.query)["keys"][0])
@@ -289,6 +298,9 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer({"logId": log.id, "consumers": consumers})
         else:
             self._answer({"problem": "not-found"})
+
+    def _has_wrong_token(self) -> bool:
+        return bool(self.server.token) and self.headers["Authorization"] != f"Bearer {self.server.token}"
 
     def _answer(self, members: Json) -> None:
         self.server.running.wait()
@@ -318,6 +330,10 @@ class _Handler(BaseHTTPRequestHandler):
                         return
                     frame = json.loads(bytes(event.data))
                     outcome = self.server.write(frame["append"], f"{keys}:{frame['number']}")
+                    if self._has_wrong_token():
+                        protocol.send_close(4401, "the token is no longer valid")
+                        self.wfile.write(b"".join(protocol.data_to_send()))
+                        return
                     outcomes = [{"number": frame["number"], "count": 1, **outcome}]
                     protocol.send_text(json.dumps({"outcomes": outcomes}).encode())
                     self.wfile.write(b"".join(protocol.data_to_send()))

@@ -1,4 +1,5 @@
 // Lets Synod's system tests and its torture use the client, as clients/DRIVERS.md describes.
+import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { type Codec, connect, type Entry, json, labeled, type Log, Position, SynodError, text } from '../src/node.js';
 
@@ -8,7 +9,7 @@ interface Append {
   key: string | null;
 }
 
-type Request = { id: number; url: string; timeoutMillis: number; codec: keyof typeof codecs } & (
+type Request = { id: number; url: string; tokenFile?: string; timeoutMillis: number; codec: keyof typeof codecs } & (
   | { call: 'append'; appends: Append[] }
   | { call: 'position' }
   | { call: 'read' | 'follow'; streams: string[]; from: string | null }
@@ -43,11 +44,12 @@ function entryJson(entry: Entry<unknown>): object {
   return { position, streams, headers, ...entry.erased ? { erased: true } : { value: entry.value } };
 }
 
-function logOf({ url, timeoutMillis, codec }: Request): Promise<Log<unknown>> {
-  const name = `${url} ${timeoutMillis} ${codec}`;
+function logOf({ url, tokenFile, timeoutMillis, codec }: Request): Promise<Log<unknown>> {
+  const name = `${url} ${tokenFile ?? ''} ${timeoutMillis} ${codec}`;
   let log = logs.get(name);
   if (log === undefined) {
-    log = connect(url, { codec: codecs[codec], timeout: timeoutMillis });
+    const tokens = tokenFile === undefined ? undefined : () => readFile(tokenFile, 'utf8');
+    log = connect(url, { codec: codecs[codec], timeout: timeoutMillis, tokens });
     logs.set(name, log);
     log.catch(() => logs.delete(name));
   }

@@ -17,3 +17,4 @@ export type { ConnectOptions, Log } from './log.js';
 export { Position } from './position.js';
 export type { Decide, History, ReadOptions, Stream, UpdateOptions } from './stream.js';
 export type { ListOptions, StreamPage, StreamSummary } from './stream-list.js';
+export type { TokenSupplier } from './tokens.js';

@@ -2,6 +2,7 @@ import type { EncodedAppend } from './append.js';
 import type { Cluster } from './cluster.js';
 import { InvalidRequestError, NotSubmittedError, UnavailableError } from './errors.js';
 import { Position } from './position.js';
+import { GrantError } from './problems.js';
 import { onAbort } from './signals.js';
 import { notSubmitted, Submitter, unknownOutcome } from './submitter.js';
 
@@ -158,8 +159,8 @@ export class Appender {
         this.#release(call);
       }
     } catch (error) {
-      if (error instanceof InvalidRequestError && calls.length > 1) {
-        // One wrong or oversized append must not fail its neighbours.
+      if ((error instanceof InvalidRequestError || error instanceof GrantError) && calls.length > 1) {
+        // One wrong, forbidden or oversized append must not fail its neighbours.
         for (const call of calls) if (call.state === 'sent') call.state = 'waiting';
         await this.#send(calls.slice(0, calls.length >> 1));
         await this.#send(calls.slice(calls.length >> 1));

@@ -2,22 +2,21 @@ import type { Address } from './address.js';
 import { AuthError, InvalidRequestError, messageOf } from './errors.js';
 import { bodyOf, errorOfAnswer, Failure } from './problems.js';
 import { onAbort } from './signals.js';
+import type { Tokens } from './tokens.js';
 import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from './transport.js';
 
 /** The transport on `fetch` and `WebSocket`. */
 export class BrowserTransport implements Transport {
-  readonly #authorization: Record<string, string> | undefined;
-
-  constructor({ token, caFile }: Address) {
+  constructor({ caFile }: Address, private readonly tokens: Tokens) {
     if (caFile !== undefined) {
       throw new InvalidRequestError('a browser cannot read ca=FILE; the browser itself must trust the authority');
     }
-    this.#authorization = token === undefined ? undefined : { Authorization: `Bearer ${token}` };
   }
 
   async request({ method, url, headers, body, signal }: HttpRequest): Promise<HttpAnswer> {
+    const authorization = this.tokens.authorization();
     try {
-      const answer = await fetch(url, { method, headers: { ...headers, ...this.#authorization }, body, signal });
+      const answer = await fetch(url, { method, headers: { ...headers, ...authorization }, body, signal });
       return { status: answer.status, body: await answer.text() };
     } catch (error) {
       // A browser tells a page neither why a request failed, nor whether the request was sent.
@@ -28,7 +27,8 @@ export class BrowserTransport implements Transport {
 
   async open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket> {
     const target = new URL(url);
-    if (this.#authorization !== undefined) {
+    await this.tokens.renewForSocket();
+    if (this.tokens.authorization() !== undefined) {
       // A page cannot put a header on a WebSocket, and a token must not stand in a URL.
       const answer = await this.request({ method: 'POST', url: `${target.origin}/api/tickets`, signal });
       target.searchParams.set('ticket', (bodyOf(answer) as { ticket: string }).ticket);

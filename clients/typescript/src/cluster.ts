@@ -1,6 +1,8 @@
 import { InvalidRequestError } from './errors.js';
 import { type Attempt, Failover, type Limits } from './failover.js';
-import { bodyOf, Failure } from './problems.js';
+import { bodyOf, Failure, TokenError } from './problems.js';
+import { pause, unlessAborted } from './signals.js';
+import type { Tokens } from './tokens.js';
 import type { Transport } from './transport.js';
 
 /** The kinds of calls. Each may need another host: a learner reads, and takes a POST only if it can forward it. */
@@ -15,13 +17,20 @@ export interface ReadIndex {
 const NO_LOG = '0000000000000000';
 /** A learner without a quorum says so after this time, which gives a better error than its silence would. */
 const READ_INDEX_WAIT_MILLIS = 3000;
+/** The pauses before a call asks for another token. A supplier, or a host, may learn of a new token a little late. */
+const RENEWAL_PAUSES_MILLIS = [0, 100, 400, 1000, 1500];
 
 /** The hosts of one connection string. It remembers which host served each kind of call, and asks that host first. */
 export class Cluster {
   readonly #preferred = new Map<Door, string>();
   readonly #closed = new AbortController();
 
-  constructor(readonly transport: Transport, private readonly origins: readonly string[], readonly timeout: number) {}
+  constructor(
+    readonly transport: Transport,
+    private readonly tokens: Tokens,
+    private readonly origins: readonly string[],
+    readonly timeout: number,
+  ) {}
 
   /** Aborted when the connection is closed. */
   get closed(): AbortSignal {
@@ -33,7 +42,28 @@ export class Cluster {
     return performance.now() + this.timeout;
   }
 
-  async call<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
+  /** Makes a call at whichever host serves it, and again with a new token if a supplied token is refused. */
+  call<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
+    const once = () => this.#callHosts(door, limits, attempt);
+    return this.tokens.isSupplied ? this.#withRenewals(limits, once) : once();
+  }
+
+  async #withRenewals<R>({ signal, deadline }: Limits, once: () => Promise<R>): Promise<R> {
+    const signals = [signal, this.closed];
+    for (let renewals = 0, triedAt = -Infinity; ; renewals++) {
+      try {
+        await unlessAborted(signals, () => this.tokens.renew(triedAt));
+        triedAt = performance.now();
+        return await once();
+      } catch (error) {
+        const millis = RENEWAL_PAUSES_MILLIS[renewals] ?? Infinity;
+        if (!(error instanceof TokenError) || performance.now() + millis >= deadline) throw error;
+        await unlessAborted(signals, () => pause(millis, this.closed));
+      }
+    }
+  }
+
+  async #callHosts<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
     const first = Math.max(0, this.origins.indexOf(this.#preferred.get(door) ?? ''));
     const order = [...this.origins.slice(first), ...this.origins.slice(0, first)];
     const failover = new Failover(order, door === 'read' ? 'a learner' : 'a client-service', attempt, limits);
@@ -61,6 +91,7 @@ export class Cluster {
 
   close(): void {
     this.#closed.abort(new InvalidRequestError('the log is closed'));
+    this.tokens.close();
     this.transport.close();
   }
 }

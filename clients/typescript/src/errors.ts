@@ -49,7 +49,7 @@ export class UnavailableError extends SynodError {
   override name = 'UnavailableError';
 }
 
-/** The token is missing, wrong or of too small a role, or the hosts' certificates are not trusted. */
+/** The token is missing, wrong or lacks a right, its supplier fails, or the hosts' certificates are not trusted. */
 export class AuthError extends SynodError {
   override name = 'AuthError';
 }

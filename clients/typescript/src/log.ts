@@ -14,6 +14,7 @@ import type { Position } from './position.js';
 import { NoSuchServiceError } from './problems.js';
 import { Stream } from './stream.js';
 import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
+import { Tokens, type TokenSupplier } from './tokens.js';
 import type { Transport } from './transport.js';
 
 export interface ConnectOptions<T> {
@@ -21,6 +22,11 @@ export interface ConnectOptions<T> {
   readonly codec?: Codec<T> | undefined;
   /** For how many milliseconds a call tries the hosts before it fails, from 1 to 10^9. The default is 30,000. */
   readonly timeout?: number | undefined;
+  /**
+   * Gives the token, in place of the connection string. It is asked at the start, for a new WebSocket, and when a host
+   * refuses the token. It must answer within 10 s, and within half of the timeout.
+   */
+  readonly tokens?: TokenSupplier | undefined;
   /** Makes `connect` reject with the signal's reason. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -43,15 +49,16 @@ export class Log<T> {
   static async connect<T>(
     connectionString: string,
     options: ConnectOptions<T>,
-    transportFor: (address: Address) => Transport,
+    transportFor: (address: Address, tokens: Tokens) => Transport,
   ): Promise<Log<T>> {
-    requireKnown(options, ['codec', 'timeout', 'signal']);
+    requireKnown(options, ['codec', 'timeout', 'tokens', 'signal']);
     const { codec = json as Codec<T>, timeout = 30_000, signal } = options;
     const address = parseAddress(connectionString);
     if (!Number.isFinite(timeout) || timeout < 1 || timeout > 1e9) {
       throw new InvalidRequestError(`timeout is ${timeout}; it must be 1 to 1,000,000,000 milliseconds`);
     }
-    const cluster = new Cluster(transportFor(address), address.origins, timeout);
+    const tokens = new Tokens(address.token, options.tokens, timeout);
+    const cluster = new Cluster(transportFor(address, tokens), tokens, address.origins, timeout);
     try {
       const limits = { deadline: cluster.deadline(), signal, failsFast: true };
       await cluster.call('read', limits, (origin, abort) => cluster.readIndex(origin, abort));

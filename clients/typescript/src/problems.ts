@@ -26,6 +26,12 @@ export class Failure extends Error {
 /** An append exceeds a limit that another host, or the same host at another time, may judge differently. */
 export class LimitError extends InvalidRequestError {}
 
+/** The token is refused, or its supplier has given none. Asking the supplier again may help. */
+export class TokenError extends AuthError {}
+
+/** The token is valid, but its role or its prefixes do not allow the call. */
+export class GrantError extends AuthError {}
+
 /** All hosts have answered that they have no such call. */
 export class NoSuchServiceError extends InvalidRequestError {}
 
@@ -52,7 +58,10 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
       return new LogGoneError(message);
     case 'other-log':
       return new OtherLogError(message);
-    case 'no-token': case 'wrong-token': case 'too-many-tries': case 'role-too-small':
+    case 'no-token': case 'wrong-token': case 'too-many-tries':
+      return new TokenError(message);
+    case 'role-too-small':
+      return new GrantError(message);
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
     case 'too-large': case 'not-upgraded': case 'too-many-consumers':
@@ -86,7 +95,8 @@ export function errorOfAnswer({ status, body }: HttpAnswer): SynodError | Failur
   if (problem !== undefined && type !== undefined) return errorOfProblem(type, problem);
   if (body.includes('requires TLS')) return new Failure('unreachable', 'the host requires TLS; use synods://');
   const message = `the answer has the status ${status}, and is not one of Synod`;
-  return status === 401 || status === 403 ? new AuthError(message) : new Failure('lost', message);
+  if (status === 401) return new TokenError(message);
+  return status === 403 ? new AuthError(message) : new Failure('lost', message);
 }
 
 /** Returns the JSON object of a successful answer, and throws for any other answer. */

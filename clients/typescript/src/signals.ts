@@ -32,3 +32,20 @@ export function pause(millis: number, signal: AbortSignal | undefined): Promise<
 export function conflictPauseMillis(conflicts: number): number {
   return Math.random() * Math.min(500, 2 ** conflicts);
 }
+
+/** Waits for some work, but rejects with a signal's reason as soon as one of the signals is aborted. */
+export async function unlessAborted(
+  signals: readonly (AbortSignal | undefined)[], work: () => Promise<void>,
+): Promise<void> {
+  signals.forEach((signal) => signal?.throwIfAborted());
+  let forget: (() => void)[] = [];
+  try {
+    await new Promise<void>((resolve, reject) => {
+      forget = signals.map((signal) => onAbort(signal, () => resolve()));
+      work().then(resolve, reject);
+    });
+  } finally {
+    forget.forEach((each) => each());
+  }
+  signals.forEach((signal) => signal?.throwIfAborted());
+}

@@ -1,6 +1,6 @@
-import { InvalidRequestError } from './errors.js';
+import { AuthError, InvalidRequestError } from './errors.js';
 import { HEDGE_MILLIS } from './failover.js';
-import { errorOfProblem, Failure, LimitError, parseObject, type Problem } from './problems.js';
+import { errorOfProblem, Failure, GrantError, LimitError, parseObject, type Problem } from './problems.js';
 import { onAbort } from './signals.js';
 import type { Socket, Transport } from './transport.js';
 
@@ -42,6 +42,8 @@ export class SubmitSocket {
       message: (text) => this.#onMessage(text),
       closed: (code, reason) => this.#onClosed(code, reason),
     }, this.#ended.signal).catch((error: unknown) => {
+      // A token that may not open the WebSocket may make no append, so splitting a batch would not help.
+      if (error instanceof GrantError) throw new AuthError(error.message);
       // The handshake is the same for all appends, so the fault lies with this host, or with a proxy in front of it.
       throw error instanceof InvalidRequestError ? new Failure('unreachable', error.message) : error;
     });

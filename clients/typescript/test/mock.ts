@@ -125,10 +125,10 @@ export class MockHost {
   readonly appends: Append[] = [];
   port = 0;
   readonly #sockets = new Set<Socket>();
+  readonly #webSockets = new WebSocketServer({ noServer: true, maxPayload: 1 << 20 });
   readonly #server = http.createServer((request, response) => void this.#serve(request, response));
 
   constructor(private readonly log: MockLog) {
-    const webSockets = new WebSocketServer({ noServer: true, maxPayload: 1 << 20 });
     this.#server.on('connection', (socket) => this.#sockets.add(socket));
     this.#server.on('upgrade', (request, socket, head) => {
       socket.on('error', () => undefined);
@@ -144,7 +144,7 @@ export class MockHost {
         return;
       }
       const keys = new URL(request.url ?? '', 'http://localhost').searchParams.get('keys') ?? '';
-      webSockets.handleUpgrade(request, socket, head, (webSocket) => {
+      this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
         webSocket.on('error', () => undefined).on('message', (data: Buffer) => {
           const { number, append } = JSON.parse(data.toString()) as { number: number; append: Append };
           const outcome = this.#append(append, `${keys}:${number}`);
@@ -157,6 +157,12 @@ export class MockHost {
   async start(): Promise<void> {
     await once(this.#server.listen(this.port, '127.0.0.1'), 'listening');
     this.port = (this.#server.address() as AddressInfo).port;
+  }
+
+  /** Takes only this token from now on, and ends the WebSockets of the former one. */
+  replaceToken(token: string): void {
+    this.token = token;
+    this.#webSockets.clients.forEach((webSocket) => webSocket.close(4401, 'the token is no longer valid'));
   }
 
   kill(): void {

@@ -7,6 +7,7 @@ import { parseAddress } from '../src/address.js';
 import { NodeTransport } from '../src/node/transport.js';
 import { WebSocketClient } from '../src/node/web-socket.js';
 import { SubmitSocket } from '../src/submit-socket.js';
+import { Tokens } from '../src/tokens.js';
 import type { Transport } from '../src/transport.js';
 import { until } from './mock.js';
 
@@ -23,7 +24,7 @@ test('the WebSocket agrees with another implementation on lengths, fragments, pi
   const events = recorder();
   const [[peer], socket] = await Promise.all([
     once(server, 'connection') as Promise<[WebSocket]>,
-    new NodeTransport(parseAddress(`synod://${host}`)).open(`http://${host}`, events, t.signal),
+    new NodeTransport(parseAddress(`synod://${host}`), new Tokens()).open(`http://${host}`, events, t.signal),
   ]);
   peer.on('message', (data: Buffer) => peer.send(data.toString()));
   const texts = [0, 125, 126, 65_535, 65_536, 300_001].map((length) => 'x'.repeat(length));

@@ -1,6 +1,7 @@
 """The hosts of a cluster: how one is called, and how a call finds a host that serves it."""
 
 import asyncio
+import copy
 import json
 import logging
 import math
@@ -15,7 +16,19 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidStatus, WebSocketException
 
 from ._address import Address
-from ._errors import AuthError, HostError, LogGoneError, OtherLogError, SynodError, UnavailableError, error_of
+from ._errors import (
+    FORBIDDEN,
+    AuthError,
+    HostError,
+    LogGoneError,
+    OtherLogError,
+    SynodError,
+    UnavailableError,
+    error_of,
+    token_error,
+    wants_new_token,
+)
+from ._tokens import Supplier, Tokens
 from ._transport import Transport
 
 R = TypeVar("R")
@@ -28,6 +41,8 @@ HEDGE_SECONDS = 0.4
 _ATTEMPT_SECONDS = 15.0
 _SECOND_OPINION_SECONDS = 1.0
 _STOP_POLL_SECONDS = 0.2
+_RENEWAL_PAUSES_SECONDS = (0.0, 0.1, 0.4, 1.0, 1.5)
+"""The pauses before a call asks for another token. A supplier, or a host, may learn of a new token a little late."""
 
 # At the level DEBUG, websockets logs the headers of a handshake, and so the token.
 _socket_logger = logging.getLogger("synod.websockets")
@@ -44,11 +59,11 @@ class ClosedError(SynodError):
 class Cluster:
     """Calls hosts. Its coroutines all run on one event loop."""
 
-    def __init__(self, address: Address, timeout: float) -> None:
+    def __init__(self, address: Address, timeout: float, supplier: Supplier | None) -> None:
         self.timeout = timeout
         self.is_closed = False
         self._tls = address.tls
-        self._headers = {"Authorization": f"Bearer {address.token}"} if address.token else {}
+        self._tokens = Tokens(address.token, supplier, timeout)
         self._order: dict[Role, list[str]] = {"reads": list(address.hosts), "appends": list(address.hosts)}
         # Each request under way has a client of its own. Each follower keeps a request open, and the pool of one shared
         # client would search all its connections several times for each request.
@@ -57,6 +72,7 @@ class Cluster:
     async def close(self) -> None:
         """Closes the idle connections. A request under way closes its own, which may not even be open yet."""
         self.is_closed = True
+        await cancel(filter(None, [self._tokens.pending]))
         for clients in self._idle.values():
             while clients:
                 await clients.pop().aclose()
@@ -64,7 +80,7 @@ class Cluster:
     def _take_client(self, host: str) -> httpx.AsyncClient:
         if self._idle[host]:
             return self._idle[host].pop()
-        return httpx.AsyncClient(headers=self._headers, transport=Transport(self._tls), timeout=None, trust_env=False)
+        return httpx.AsyncClient(transport=Transport(self._tls), timeout=None, trust_env=False)
 
     async def get(self, host: str, path: str, query: Mapping[str, Any] | None = None) -> Any:
         return await self._call("GET", host, path, params=query)
@@ -77,6 +93,7 @@ class Cluster:
         if self.is_closed:
             raise ClosedError
         client = self._take_client(host)
+        client.headers.update(self._tokens.authorization())
         try:
             answer = await client.request(method, f"http{'s' if self._tls else ''}://{host}{path}", **request)
         except (httpx.RequestError, OSError) as error:
@@ -94,10 +111,13 @@ class Cluster:
             raise HostError(f"its answer to {path} is no JSON") from None
 
     async def open(self, host: str, path: str) -> ClientConnection:
+        if not self._tokens.is_fresh():
+            # A WebSocket ends with its token, so it begins with a new one.
+            await self._renew(self._tokens.number, lambda: self.is_closed)
         try:
             return await connect(
                 f"ws{'s' if self._tls else ''}://{host}{path}",
-                additional_headers=self._headers,
+                additional_headers=self._tokens.authorization(),
                 ssl=self._tls,
                 proxy=None,
                 compression=None,
@@ -129,17 +149,46 @@ class Cluster:
         """Returns the first result that `attempt` gets from any host, or raises `UnavailableError`.
 
         The host that served last is asked first. The next host joins when one fails, or after `hedge_seconds`.
-        `discard` gets the results that come too late.
+        `discard` gets the results that come too late. If a supplied token is refused, the hosts are asked again with
+        a new token.
         """
-        race = _Race(self._order[role], attempt, hedge_seconds)
-        try:
-            deadline = monotonic() + (self.timeout if seconds is None else seconds)
-            host, result = await race.run(role, deadline, lambda: self.is_closed or is_stopped())
-        finally:
-            race.end(discard)
+
+        def has_ended() -> bool:
+            return self.is_closed or is_stopped()
+
+        deadline = monotonic() + (self.timeout if seconds is None else seconds)
+        pauses = iter(_RENEWAL_PAUSES_SECONDS if self._tokens.is_supplied else ())
+        tried = 0
+        while True:
+            pause = next(pauses, math.inf)
+            race = _Race(self._order[role], attempt, hedge_seconds)
+            try:
+                await self._renew(tried, has_ended)
+                tried = self._tokens.number
+                host, result = await race.run(role, deadline, has_ended, will_renew=pause < math.inf)
+                break
+            except AuthError as error:
+                if not wants_new_token(error) or monotonic() + pause >= deadline:
+                    raise
+            finally:
+                race.end(discard)
+            await asyncio.sleep(pause)
         for passed in race.hosts[: race.hosts.index(host)]:
             self.demote(role, passed)
         return result
+
+    async def _renew(self, refused: int, has_ended: Callable[[], bool]) -> None:
+        """Waits for a later token than the one of that number, if there is a supplier."""
+        if has_ended():
+            raise ClosedError
+        if task := self._tokens.renew(refused):
+            while not task.done():
+                await asyncio.wait([task], timeout=_STOP_POLL_SECONDS)
+                if has_ended():
+                    raise ClosedError
+            if error := task.result():
+                # Calls share the error, whose traceback would grow with each raise.
+                raise copy.copy(error)
 
 
 class _Race(Generic[R]):
@@ -154,7 +203,9 @@ class _Race(Generic[R]):
         self._changed = asyncio.Event()
         self._join_at = 0.0
 
-    async def run(self, role: Role, deadline: float, is_stopped: Callable[[], bool]) -> tuple[str, R]:
+    async def run(
+        self, role: Role, deadline: float, is_stopped: Callable[[], bool], *, will_renew: bool
+    ) -> tuple[str, R]:
         unasked = list(self.hosts)
         objection: SynodError | None = None
         while (self._tasks or unasked) and monotonic() < deadline:
@@ -170,6 +221,8 @@ class _Race(Generic[R]):
                 except HostError:
                     pass
                 except (AuthError, LogGoneError, OtherLogError) as error:
+                    if error.problem == FORBIDDEN or (will_renew and wants_new_token(error)):
+                        raise
                     # Hosts may differ in their tokens, in what they retain, and for a while in their log.
                     objection = objection or error
                     deadline = min(deadline, monotonic() + _SECOND_OPINION_SECONDS)
@@ -245,7 +298,7 @@ def _refusal(status: int, body: bytes) -> SynodError | HostError:
     except (ValueError, LookupError, TypeError, AttributeError):
         # A proxy has answered, or a server that expects TLS.
         if status in (401, 403):
-            return AuthError(f"the call is refused with status {status}")
+            return (token_error if status == 401 else AuthError)(f"the call is refused with status {status}")
         if status == 400:
             return HostError("status 400 without a problem document; it may expect synods://", is_lasting=True)
         return HostError(f"status {status} without a problem document")

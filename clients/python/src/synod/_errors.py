@@ -1,6 +1,6 @@
 """The client's errors, and the problems of the API that they stand for."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Literal
 
@@ -55,7 +55,20 @@ class UnavailableError(SynodError):
 
 
 class AuthError(SynodError):
-    """The token is missing or wrong, or its role does not allow the call."""
+    """The token is missing or wrong, its role or its prefixes do not allow the call, or its supplier fails."""
+
+    _wants_new_token = False
+
+
+def token_error(message: str) -> AuthError:
+    """Returns an error after which it may help to ask the supplier of tokens again."""
+    error = AuthError(message)
+    error._wants_new_token = True
+    return error
+
+
+def wants_new_token(error: SynodError) -> bool:
+    return isinstance(error, AuthError) and error._wants_new_token
 
 
 class InvalidRequestError(SynodError):
@@ -90,12 +103,14 @@ class OutdatedHostError(HostError):
         self.is_lasting = True
 
 
+FORBIDDEN = "role-too-small"
 _PASSING_REFUSALS = {"overloaded", "not-submitted", "no-quorum", "stopped", "doubted", "unavailable"}
-_ERRORS: dict[str, type[SynodError]] = {
+_ERRORS: dict[str, Callable[[str], SynodError]] = {
     "conflict": ConflictError,
     "gone": LogGoneError,
     "other-log": OtherLogError,
-    **dict.fromkeys(["no-token", "wrong-token", "too-many-tries", "role-too-small", "foreign-host"], AuthError),
+    **dict.fromkeys(["no-token", "wrong-token", "too-many-tries"], token_error),
+    **dict.fromkeys([FORBIDDEN, "foreign-host"], AuthError),
     **dict.fromkeys(["bad-request", "bad-idempotency-key", "too-large", "key-of-another-value"], InvalidRequestError),
     **dict.fromkeys(["too-many-consumers", "not-upgraded"], InvalidRequestError),
 }

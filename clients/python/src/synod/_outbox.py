@@ -7,7 +7,16 @@ from dataclasses import dataclass
 from typing import Any
 
 from ._append import VALUES_MAX, Encoded, append_json
-from ._errors import HostError, NotSubmittedError, SynodError, UnavailableError, UnknownOutcomeError, error_of, placed
+from ._errors import (
+    FORBIDDEN,
+    HostError,
+    NotSubmittedError,
+    SynodError,
+    UnavailableError,
+    UnknownOutcomeError,
+    error_of,
+    placed,
+)
 from ._position import Position
 
 _BATCH_CHARS_MAX = 256 << 10
@@ -25,6 +34,8 @@ class Ticket:
     outcome: Position | SynodError | None = None
     settled: asyncio.Event | None = None
     """Made by the first task that waits for the outcome."""
+    batch_tickets_max: int = VALUES_MAX
+    """Bounds a batch that begins with this ticket."""
 
 
 @dataclass(slots=True, eq=False)
@@ -101,7 +112,7 @@ class Outbox:
         tickets = [self.waiting.popleft()]
         first = tickets[0].append
         count, chars = first.count, len(first.values)
-        while self.waiting and not first.rest:
+        while self.waiting and not first.rest and len(tickets) < tickets[0].batch_tickets_max:
             append = self.waiting[0].append
             count += append.count
             chars += len(append.values)
@@ -148,7 +159,13 @@ class Outbox:
             return error
         batch.open_attempts -= 1
         self._remove(number)
-        if error.problem == "too-large" and len(batch.tickets) > 1 and batch.open_attempts == 0:
+        may_be_split = len(batch.tickets) > 1 and batch.open_attempts == 0
+        if error.problem == FORBIDDEN and may_be_split:
+            # One forbidden append must not fail its neighbours.
+            for ticket in batch.tickets:
+                ticket.batch_tickets_max = len(batch.tickets) // 2
+            self.waiting.extendleft(reversed(batch.tickets))
+        elif error.problem == "too-large" and may_be_split:
             # The cluster's limit on a value is below the size of a batch.
             self._chars_max = min(self._chars_max, sum(len(ticket.append.values) for ticket in batch.tickets) // 2)
             self.waiting.extendleft(reversed(batch.tickets))

@@ -1,6 +1,7 @@
 """The plain API, whose calls block."""
 
 import atexit
+import inspect
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from types import EllipsisType, TracebackType
@@ -11,6 +12,7 @@ from ._cluster import ClosedError
 from ._codec import JSON, Codec
 from ._consume import Consuming
 from ._erasure import Erasure, await_erasure, erase, erasure
+from ._errors import InvalidRequestError
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -24,24 +26,35 @@ T = TypeVar("T")
 
 
 @overload
-def connect(connection: str, *, timeout: float = 30) -> "Log[Any]": ...
+def connect(connection: str, *, timeout: float = 30, tokens: Callable[[], str] | None = None) -> "Log[Any]": ...
 @overload
-def connect(connection: str, *, codec: Codec[T], timeout: float = 30) -> "Log[T]": ...
-def connect(connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30) -> "Log[Any]":
+def connect(
+    connection: str, *, codec: Codec[T], timeout: float = 30, tokens: Callable[[], str] | None = None
+) -> "Log[T]": ...
+def connect(
+    connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30, tokens: Callable[[], str] | None = None
+) -> "Log[Any]":
     """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...`.
 
     `synods://` uses TLS, and `?ca=FILE` names a private authority. A malformed string raises `InvalidRequestError`.
     The hosts are not contacted before the first call. `timeout` says for how many seconds an append, or one request
     of a read, is tried.
+
+    `tokens` gives the token, in place of the connection string. It is asked at the first call, for a new WebSocket, and
+    when a host refuses the token. It runs in a thread of its own, and has 10 s or half of `timeout` to answer.
     """
-    return Log(connection, codec, timeout)
+    return Log(connection, codec, timeout, tokens)
 
 
 class Log(Generic[T]):
     """A cluster's log, from `connect`. Threads may share it. Close it, or use it in a `with` statement."""
 
-    def __init__(self, connection: str, codec: Codec[T], timeout: float) -> None:
-        self._session = Session(connection, codec, timeout, self._start_thread)
+    def __init__(
+        self, connection: str, codec: Codec[T], timeout: float, tokens: Callable[[], str] | None = None
+    ) -> None:
+        if inspect.iscoroutinefunction(tokens):
+            raise InvalidRequestError("an async supplier of tokens needs the log of synod.aio")
+        self._session = Session(connection, codec, timeout, tokens, self._start_thread)
         # The loop's thread is a daemon, and would end with the appends that are still under way.
         atexit.register(self.close)
 

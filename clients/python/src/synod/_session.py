@@ -20,6 +20,7 @@ from ._errors import ConflictError, InvalidRequestError, OtherLogError
 from ._history import History, Page, StreamPage, decode
 from ._position import Position
 from ._reader import Reader, Start, check_start
+from ._tokens import Supplier
 from ._writer import Writer
 
 T = TypeVar("T")
@@ -42,11 +43,13 @@ class Bridge(Protocol):
 class Session(Generic[T]):
     """The connection behind a `Log`."""
 
-    def __init__(self, connection: str, codec: Codec[T], timeout: float, bridge: Callable[[], Bridge]) -> None:
+    def __init__(
+        self, connection: str, codec: Codec[T], timeout: float, tokens: Supplier | None, bridge: Callable[[], Bridge]
+    ) -> None:
         if not 0 < timeout < math.inf:
             raise InvalidRequestError(f"timeout is {timeout}; it must be a positive number of seconds")
         self.codec = codec
-        self.cluster = Cluster(Address.parse(connection), timeout)
+        self.cluster = Cluster(Address.parse(connection), timeout, tokens)
         self.bridge = bridge()
         self.writer = Writer(self.cluster, self.bridge.loop)
 

@@ -19,6 +19,7 @@ from ._outbox import Ticket
 from ._position import Position
 from ._reader import Start
 from ._session import Session, exact_selection, selection
+from ._tokens import Supplier
 from ._writer import Writer
 
 __all__ = ["Consumer", "Follower", "Log", "Receipt", "Stream", "connect"]
@@ -41,24 +42,29 @@ class _SameLoop:
 
 
 @overload
-def connect(connection: str, *, timeout: float = 30) -> "Log[Any]": ...
+def connect(connection: str, *, timeout: float = 30, tokens: Supplier | None = None) -> "Log[Any]": ...
 @overload
-def connect(connection: str, *, codec: Codec[T], timeout: float = 30) -> "Log[T]": ...
-def connect(connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30) -> "Log[Any]":
+def connect(connection: str, *, codec: Codec[T], timeout: float = 30, tokens: Supplier | None = None) -> "Log[T]": ...
+def connect(
+    connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30, tokens: Supplier | None = None
+) -> "Log[Any]":
     """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...`.
 
     `synods://` uses TLS, and `?ca=FILE` names a private authority. A malformed string raises `InvalidRequestError`.
     The hosts are not contacted before the first call. `timeout` says for how many seconds an append, or one request
     of a read, is tried. Call this in the event loop that will use the log.
+
+    `tokens` gives the token, in place of the connection string. It is asked at the first call, for a new WebSocket, and
+    when a host refuses the token. It is `async` or runs in a thread, and has 10 s or half of `timeout` to answer.
     """
-    return Log(connection, codec, timeout)
+    return Log(connection, codec, timeout, tokens)
 
 
 class Log(Generic[T]):
     """A cluster's log, from `connect`. The tasks of one event loop may share it. Close it, or use `async with`."""
 
-    def __init__(self, connection: str, codec: Codec[T], timeout: float) -> None:
-        self._session = Session(connection, codec, timeout, _SameLoop)
+    def __init__(self, connection: str, codec: Codec[T], timeout: float, tokens: Supplier | None = None) -> None:
+        self._session = Session(connection, codec, timeout, tokens, _SameLoop)
 
     async def append(
         self,

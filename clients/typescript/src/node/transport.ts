@@ -7,6 +7,7 @@ import type { Address } from '../address.js';
 import { InvalidRequestError, messageOf } from '../errors.js';
 import { errorOfAnswer, Failure } from '../problems.js';
 import { onAbort } from '../signals.js';
+import type { Tokens } from '../tokens.js';
 import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from '../transport.js';
 import { WebSocketClient } from './web-socket.js';
 
@@ -15,11 +16,9 @@ const WEB_SOCKET_GUID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 
 /** The transport on `node:http`, because Node 20 has no WebSocket, and its `fetch` takes no authority. */
 export class NodeTransport implements Transport {
-  readonly #authorization: Record<string, string>;
   readonly #agent: http.Agent;
 
-  constructor({ origins, token, caFile }: Address) {
-    this.#authorization = token === undefined ? {} : { Authorization: `Bearer ${token}` };
+  constructor({ origins, caFile }: Address, private readonly tokens: Tokens) {
     this.#agent = origins[0]?.startsWith('https:')
       ? new https.Agent({ keepAlive: true, ca: caFile === undefined ? undefined : readAuthority(caFile) })
       : new http.Agent({ keepAlive: true });
@@ -29,7 +28,8 @@ export class NodeTransport implements Transport {
     return new Promise((resolve, reject) => this.#send(request, resolve, reject));
   }
 
-  open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket> {
+  async open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket> {
+    await this.tokens.renewForSocket();
     const key = randomBytes(16).toString('base64');
     const accept = createHash('sha1').update(key + WEB_SOCKET_GUID).digest('base64');
     const headers = {
@@ -54,7 +54,7 @@ export class NodeTransport implements Transport {
     onFailure: (failure: Failure) => void,
   ): http.ClientRequest {
     signal.throwIfAborted();
-    const options = { method, headers: { ...headers, ...this.#authorization }, agent: this.#agent };
+    const options = { method, headers: { ...headers, ...this.tokens.authorization() }, agent: this.#agent };
     const request = (url.startsWith('https:') ? https : http).request(url, options, (answer) => {
       const chunks: Buffer[] = [];
       answer.on('data', (chunk: Buffer) => chunks.push(chunk));

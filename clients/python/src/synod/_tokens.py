@@ -1,0 +1,101 @@
+"""The token that requests carry. It is fixed, or comes from a supplier."""
+
+import asyncio
+import concurrent.futures
+import inspect
+import math
+import re
+import threading
+from collections.abc import Awaitable, Callable
+from time import monotonic
+from typing import TypeAlias
+
+from ._errors import AuthError, InvalidRequestError, token_error
+
+Supplier: TypeAlias = Callable[[], str | Awaitable[str]]
+
+_SUPPLY_SECONDS_MAX = 10.0
+_FRESH_SECONDS = 1.0
+"""New connections share a token of this age, so that an outage of the hosts does not flood the token's provider."""
+
+
+class Tokens:
+    """All calls that wait for a token share one answer of the supplier. The coroutines run on one event loop."""
+
+    def __init__(self, fixed: str | None, supplier: Supplier | None, timeout: float) -> None:
+        if supplier is not None and not callable(supplier):
+            raise InvalidRequestError("tokens must be a function; a fixed token belongs in the connection string")
+        if supplier is not None and fixed is not None:
+            raise InvalidRequestError("the connection string has a token, and tokens supplies others; give only one")
+        self.is_supplied = supplier is not None
+        self._supplier = supplier
+        # The supplier gets less time than a call, so that its silence is not blamed on the hosts.
+        self._supply_seconds = min(_SUPPLY_SECONDS_MAX, timeout / 2)
+        self._token = fixed
+        self._supplied_at = -math.inf
+        self.number = 0
+        """How many tokens the supplier has given."""
+        self.pending: asyncio.Task[AuthError | None] | None = None
+        """The latest question to the supplier."""
+
+    def authorization(self) -> dict[str, str]:
+        return {} if self._token is None else {"Authorization": f"Bearer {self._token}"}
+
+    def is_fresh(self) -> bool:
+        return monotonic() - self._supplied_at < _FRESH_SECONDS
+
+    def renew(self, refused: int) -> asyncio.Task[AuthError | None] | None:
+        """Returns the task that gets a later token than the one of that number, or `None` if no task is needed."""
+        if self._supplier is None or self.number > refused:
+            return None
+        if self.pending is None or self.pending.done():
+            self.pending = asyncio.create_task(self._ask(self._supplier))
+        return self.pending
+
+    async def _ask(self, supplier: Supplier) -> AuthError | None:
+        # The error is returned, because raising it here would attach the supplier's exception as its context.
+        limit = asyncio.timeout(self._supply_seconds)
+        try:
+            async with limit:
+                given = supplier() if inspect.iscoroutinefunction(supplier) else await _in_thread(supplier)
+                if inspect.isawaitable(given):
+                    given = await given
+        except Exception as error:
+            if limit.expired():
+                return AuthError(f"the supplier of tokens has not answered within {self._supply_seconds:g} s")
+            return token_error(
+                f"the supplier of tokens has raised {type(error).__name__};"
+                " its message is left out, since it may quote a secret"
+            )
+        if not isinstance(given, str):
+            return token_error(f"the supplier of tokens must return a str, not {type(given).__name__}")
+        token = given.removeprefix("\ufeff").strip()
+        if not re.fullmatch(r"[!-~]+", token):
+            return token_error(
+                "the supplier of tokens must return printable ASCII without blanks, and without 'Bearer'"
+            )
+        self._token, self._supplied_at = token, monotonic()
+        self.number += 1
+        return None
+
+
+async def _in_thread(supplier: Supplier) -> object:
+    """Calls a supplier that may block. A thread of the loop's executor that hangs would keep Python from exiting."""
+    answer: concurrent.futures.Future[object] = concurrent.futures.Future()
+    answer.set_running_or_notify_cancel()
+
+    def call() -> None:
+        try:
+            answer.set_result(supplier())
+        except StopIteration:
+            # A future of asyncio cannot carry this exception.
+            answer.set_exception(RuntimeError())
+        except Exception as error:
+            answer.set_exception(error)
+
+    try:
+        threading.Thread(target=call, name="synod-tokens", daemon=True).start()
+    except RuntimeError:
+        # Python starts no thread while it exits, which is when a log that was left open writes its last appends.
+        call()
+    return await asyncio.wrap_future(answer)

@@ -1,0 +1,96 @@
+import { AuthError, InvalidRequestError } from './errors.js';
+import { TokenError } from './problems.js';
+
+/** Returns a token that is valid now, without `Bearer`. Blanks and line breaks around the token are ignored. */
+export type TokenSupplier = () => string | PromiseLike<string>;
+
+const SUPPLY_MILLIS_MAX = 10_000;
+/** New connections share a token of this age, so that an outage of the hosts does not flood the token's provider. */
+const FRESH_MILLIS = 1000;
+
+/** The token that requests carry. It is fixed, or comes from a supplier, whose answer all waiting calls share. */
+export class Tokens {
+  readonly #supplier: TokenSupplier | undefined;
+  readonly #supplyMillis: number;
+  #token: string | undefined;
+  #suppliedAt = -Infinity;
+  #pending: Promise<void> | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** @param timeout that of calls. The supplier gets half of it, so that its silence is not blamed on the hosts */
+  constructor(fixed?: string, supplier?: TokenSupplier, timeout = Infinity) {
+    if (supplier !== undefined && typeof supplier !== 'function') {
+      throw new InvalidRequestError('tokens must be a function; a fixed token belongs in the connection string');
+    }
+    if (supplier !== undefined && fixed !== undefined) {
+      throw new InvalidRequestError('the connection string has a token, and tokens supplies others; give only one');
+    }
+    this.#token = fixed;
+    this.#supplier = supplier;
+    this.#supplyMillis = Math.min(SUPPLY_MILLIS_MAX, timeout / 2);
+  }
+
+  get isSupplied(): boolean {
+    return this.#supplier !== undefined;
+  }
+
+  /** Returns the header with the latest token; undefined if there is no token. */
+  authorization(): Record<string, string> | undefined {
+    return this.#token === undefined ? undefined : { Authorization: `Bearer ${this.#token}` };
+  }
+
+  /** Asks the supplier, unless it has given a token after that time of `performance.now()`. */
+  async renew(after: number): Promise<void> {
+    if (this.#supplier === undefined || this.#suppliedAt > after) return;
+    await (this.#pending ??= this.#ask(this.#supplier));
+  }
+
+  /** A WebSocket ends with its token, so it begins with a new one. */
+  renewForSocket(): Promise<void> {
+    return this.renew(performance.now() - FRESH_MILLIS);
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+  }
+
+  async #ask(supplier: TokenSupplier): Promise<void> {
+    const silence = new Promise<never>((_, reject) => {
+      this.#timer = setTimeout(() => {
+        reject(new AuthError(`the supplier of tokens has not answered within ${this.#supplyMillis} ms`));
+      }, this.#supplyMillis);
+    });
+    try {
+      this.#token = await Promise.race([tokenOf(supplier), silence]);
+      this.#suppliedAt = performance.now();
+    } finally {
+      clearTimeout(this.#timer);
+      this.#pending = undefined;
+    }
+  }
+}
+
+async function tokenOf(supplier: TokenSupplier): Promise<string> {
+  let given: unknown;
+  try {
+    given = await supplier();
+  } catch (thrown) {
+    throw new TokenError(
+      `the supplier of tokens has thrown ${kindOf(thrown)}; its message is left out, since it may quote a secret`);
+  }
+  if (typeof given !== 'string') {
+    throw new TokenError(`the supplier of tokens must return a string, not ${given === null ? 'null' : typeof given}`);
+  }
+  const token = given.trim();
+  if (!/^[!-~]+$/.test(token)) {
+    throw new TokenError("the supplier of tokens must return printable ASCII without blanks, and without 'Bearer'");
+  }
+  return token;
+}
+
+/** Names an error, and its code if that is one like `ENOENT`. `fetch` has such a code in its error's cause. */
+function kindOf(thrown: unknown): string {
+  if (!(thrown instanceof Error)) return typeof thrown;
+  const { code } = (thrown.cause ?? thrown) as { code?: unknown };
+  return typeof code === 'string' && /^[A-Z_]+$/.test(code) ? `${thrown.name} (${code})` : thrown.name;
+}
