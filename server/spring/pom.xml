@@ -92,6 +92,10 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+    </dependency>
     <!-- Annotations of Spring's own classes; without them the compiler warns. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -130,6 +130,16 @@ public final class PaxosProperties {
             "paxos.security.tokens-file", NETWORK_AND_SECURITY, new Text(), null,
             "A file with a `NAME:ROLE:HASH` entry for each token. The file is read again when it changes. If it is"
                     + " unusable, the service logs that and keeps its current tokens.");
+    public static final Property<String> JWT_ISSUER = declare(
+            "paxos.security.jwt.issuer", NETWORK_AND_SECURITY, new Text(), null,
+            "The URL of the [OpenID provider](keys-and-tokens.md#tokens-of-an-openid-provider) whose JWTs this service"
+                    + " accepts, exactly as in their claim `iss`.");
+    public static final Property<String> JWT_AUDIENCE = declare(
+            "paxos.security.jwt.audience", NETWORK_AND_SECURITY, new Text(), null,
+            "The value that a JWT must have in its claim `aud`. An issuer requires it.");
+    public static final Property<String> JWT_CLAIM = declare(
+            "paxos.security.jwt.claim", NETWORK_AND_SECURITY, new Text(), "roles",
+            "The claim with a JWT's role and rights. A dot leads into an object, as in `realm_access.roles`.");
     public static final Property<Boolean> ALLOW_OPEN_HTTP = declare(
             "paxos.security.allow-open-http", NETWORK_AND_SECURITY, new Flag(), "false",
             "Allows HTTP beyond the loopback interface without tokens.");

@@ -1,6 +1,9 @@
 package io.synod.node.part;
 
 import static io.synod.cluster.property.PaxosProperties.HTTP_TOKEN_FILE;
+import static io.synod.cluster.property.PaxosProperties.JWT_AUDIENCE;
+import static io.synod.cluster.property.PaxosProperties.JWT_CLAIM;
+import static io.synod.cluster.property.PaxosProperties.JWT_ISSUER;
 import static io.synod.cluster.property.PaxosProperties.TOKENS;
 import static io.synod.cluster.property.PaxosProperties.TOKENS_FILE;
 
@@ -28,9 +31,20 @@ public final class HttpTokens {
 
     private HttpTokens() {}
 
-    /** Returns whether HTTP asks for tokens. */
+    /** Returns whether HTTP asks for tokens. A service that accepts JWTs always has listed tokens too. */
     public static boolean inForce(PropertyValues properties) {
         return !properties.get(TOKENS).isEmpty() || properties.find(TOKENS_FILE) != null;
+    }
+
+    /** Refuses the properties of an OpenID provider. Ignoring them could leave open a port that seems guarded. */
+    static void refuseProvider(PropertyValues properties) {
+        for (Property<String> property : List.of(JWT_ISSUER, JWT_AUDIENCE, JWT_CLAIM)) {
+            String value = properties.text(property.name());
+            if (value != null) {
+                throw property.refuse(value,
+                        "only services verify JWTs; an embedded member takes the tokens of " + TOKENS_FILE);
+            }
+        }
     }
 
     /**

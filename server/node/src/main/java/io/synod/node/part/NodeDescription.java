@@ -100,11 +100,16 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
      * @throws ConfigurationException naming the property that is wrong, its value, and what it must be
      */
     public static NodeDescription of(PropertyValues properties) {
-        return of(properties, BufferSizes.USUAL);
+        return describe(properties, BufferSizes.USUAL);
     }
 
-    /** Does the same for a node that shares its heap with an application. */
+    /** Does the same for an embedded member, which shares its heap with an application and verifies no JWTs. */
     public static NodeDescription of(PropertyValues properties, BufferSizes buffers) {
+        HttpTokens.refuseProvider(properties);
+        return describe(properties, buffers);
+    }
+
+    private static NodeDescription describe(PropertyValues properties, BufferSizes buffers) {
         NodeType role = properties.find(ROLE);
         if (role == null) {
             throw ROLE.refuse(null, "a node must name its role: replica, proposer, acceptor, learner or client");

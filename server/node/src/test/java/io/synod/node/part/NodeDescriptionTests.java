@@ -4,18 +4,29 @@ import static io.synod.node.LoneNode.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.cluster.BufferSizes;
 import io.synod.cluster.property.ConfigurationException;
+import io.synod.cluster.property.PropertyValues;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.udp.address.PeerAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeDescriptionTests {
+
+    @Test
+    void anEmbeddedMemberRefusesAnOpenIdProvider() {
+        PropertyValues properties =
+                PropertyValues.of(Map.of("paxos.role", "acceptor", "paxos.security.jwt.issuer", "https://id.example"));
+        assertThatThrownBy(() -> NodeDescription.of(properties, BufferSizes.ofThisHeap()))
+                .hasMessageContainingAll("paxos.security.jwt.issuer", "only services verify JWTs");
+    }
 
     @Test
     void withoutAnythingSetThereAreThreeAcceptorsAProposerAndALearnerAtTheUsualPorts() {

@@ -3,6 +3,7 @@ package io.synod.boot.config;
 import static io.synod.cluster.property.PaxosProperties.ALLOW_OPEN_HTTP;
 import static io.synod.cluster.property.PaxosProperties.VERBOSITY;
 
+import io.synod.boot.jwt.JwtSettings;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
 import io.synod.cluster.property.Property;
@@ -44,6 +45,7 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
         }
         NodeDescription node = describe(environment);
         PropertyValues properties = node.properties();
+        var _ = JwtSettings.of(properties);
         requireHttpGuarded(environment, "server.address", properties);
         requireHttpGuarded(environment, "management.server.address", properties);
         HttpTokens.read(properties);

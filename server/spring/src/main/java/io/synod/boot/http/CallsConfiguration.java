@@ -7,10 +7,13 @@ import static io.synod.cluster.property.PaxosProperties.LEARNER_PEERS;
 import io.synod.boot.endpoint.ContinueEndpoint;
 import io.synod.boot.endpoint.LocalCalls;
 import io.synod.boot.endpoint.PaxosEndpoint;
+import io.synod.boot.jwt.JwtSettings;
+import io.synod.boot.jwt.JwtVerifier;
 import io.synod.cluster.ClusterAddresses;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.node.ServerNode;
 import io.synod.node.access.TokenRegistry;
+import io.synod.node.access.TokenVerifier;
 import io.synod.node.api.Api;
 import io.synod.node.http.Binding;
 import io.synod.node.http.CallTable;
@@ -23,6 +26,7 @@ import io.synod.udp.address.PeerAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -36,10 +40,18 @@ public class CallsConfiguration {
         return Api.TABLE;
     }
 
+    /** The declared type is the interface, so that Spring loads no class of Nimbus unless an issuer is configured. */
     @Bean
-    Guard httpGuard(PropertyValues properties) {
+    @Nullable
+    TokenVerifier jwtVerifier(PropertyValues properties) {
+        JwtSettings settings = JwtSettings.of(properties);
+        return settings == null ? null : new JwtVerifier(settings);
+    }
+
+    @Bean
+    Guard httpGuard(PropertyValues properties, ObjectProvider<TokenVerifier> verifier) {
         return Guard.ofService(HttpTokens.inForce(properties) ? new TokenRegistry(properties, System::nanoTime) : null,
-                properties.get(ALLOWED_ORIGINS), hosts(properties));
+                verifier.getIfAvailable(), properties.get(ALLOWED_ORIGINS), hosts(properties));
     }
 
     /** @param own the handlers that this service gives to calls whose entries have none */

@@ -1,0 +1,162 @@
+package io.synod.boot.jwt;
+
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyConverter;
+import com.nimbusds.jose.jwk.RSAKey;
+import java.io.IOException;
+import java.security.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The provider's public keys, which the thread {@code paxos-jwt-keys} keeps current. The last known keys stay in force
+ * while the provider fails. Nimbus's caching source is not used, because it lets any number of callers wait for 15 s,
+ * and so a provider that hangs would occupy all HTTP workers. Thread-safe.
+ */
+final class ProviderKeys implements AutoCloseable {
+
+    /** A quarter of the HTTP workers. */
+    static final int WAITERS_MAX = 4;
+
+    private static final Logger log = LoggerFactory.getLogger(ProviderKeys.class);
+    /** RFC 7518 demands this size in section 3.3, but Nimbus checks it only when it signs. */
+    private static final int RSA_BITS_MIN = 2_048;
+
+    /**
+     * @param period the time between two fetches that no token has caused
+     * @param pause for how long after a fetch no token causes another one
+     * @param patience for how long a token waits for a fetch
+     * @param timeout for how long a request waits for the provider
+     */
+    record Timing(Duration period, Duration pause, Duration patience, Duration timeout) {
+
+        static final Timing USUAL = new Timing(Duration.ofSeconds(30), Duration.ofSeconds(1), Duration.ofSeconds(2),
+                Duration.ofSeconds(10));
+    }
+
+    private record Known(JWKSet set, Set<Key> keys) {}
+
+    private record Fetch(long endedNanos, @Nullable String failure) {}
+
+    private final String issuer;
+    private final Timing timing;
+    private final ProviderClient client;
+    private final Semaphore waiters = new Semaphore(WAITERS_MAX);
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("paxos-jwt-keys").daemon().factory());
+    private volatile Known known = new Known(new JWKSet(), Set.of());
+    private volatile @Nullable Fetch last;
+    private @Nullable Future<Boolean> requested;
+
+    /** Begins to fetch the keys, and does not wait for them. */
+    ProviderKeys(JwtSettings settings, Timing timing) {
+        this.issuer = settings.issuer();
+        this.timing = timing;
+        this.client = new ProviderClient(settings, timing.timeout());
+        var _ = thread.scheduleWithFixedDelay(this::fetch, 0, timing.period().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    JWKSet set() {
+        return known.set();
+    }
+
+    boolean has(Key key) {
+        return known.keys().contains(key);
+    }
+
+    /** Fetches the keys unless that has just been tried, and returns whether the keys are now known to be current. */
+    boolean refresh() {
+        Fetch recent = recent();
+        if (recent != null) {
+            return recent.failure() == null;
+        }
+        if (!waiters.tryAcquire()) {
+            return false;
+        }
+        try {
+            return request().get(timing.patience().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+            return false;
+        } finally {
+            waiters.release();
+        }
+    }
+
+    private @Nullable Fetch recent() {
+        Fetch fetch = last;
+        return fetch != null && System.nanoTime() - fetch.endedNanos() < timing.pause().toNanos() ? fetch : null;
+    }
+
+    private synchronized Future<Boolean> request() {
+        if (requested == null || requested.isDone()) {
+            requested = thread.submit(this::fetch);
+        }
+        return requested;
+    }
+
+    private boolean fetch() {
+        Fetch recent = recent();
+        if (recent != null) {
+            return recent.failure() == null;
+        }
+        Fetch before = last;
+        String failure = null;
+        try {
+            take(client.fetchKeys(), before == null || before.failure() != null);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (IOException | RuntimeException e) {
+            // Nimbus throws unchecked exceptions for some malformed sets, and these must not end the periodic fetches.
+            failure = printable(e instanceof IOException ? e.getMessage() : e);
+            if (before == null || !failure.equals(before.failure())) {
+                log.warn("The keys of {} cannot be fetched, so {}: {}", issuer,
+                        known.keys().isEmpty() ? "no JWT is accepted" : "the known keys stay in force", failure);
+            }
+        }
+        last = new Fetch(System.nanoTime(), failure);
+        return failure == null;
+    }
+
+    private void take(JWKSet fetched, boolean isNews) {
+        List<JWK> usable = fetched.toPublicJWKSet().getKeys().stream()
+                .filter(key -> key instanceof ECKey || (key instanceof RSAKey && key.size() >= RSA_BITS_MIN)).toList();
+        Set<Key> before = known.keys();
+        known = new Known(new JWKSet(usable), Set.copyOf(KeyConverter.toJavaKeys(usable)));
+        if (!isNews && before.equals(known.keys())) {
+            return;
+        }
+        if (usable.isEmpty()) {
+            log.warn("{} has no EC key and no RSA key of {} bits or more, so no JWT is accepted", issuer, RSA_BITS_MIN);
+        } else {
+            log.info("The keys of {} are {}", issuer, printable(usable.stream().map(JWK::getKeyID).toList()));
+        }
+    }
+
+    private static String printable(@Nullable Object ofProvider) {
+        return String.format("%.1000s", ofProvider).replaceAll("[^ -~]", "?");
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        client.close();
+    }
+}
