@@ -4,6 +4,7 @@ import static io.synod.torture.client.Driver.JSON;
 
 import io.synod.model.Place;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,13 +16,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The calls of one client object inside a driver. The driver has one object for each connection string, timeout and
- * codec. A call throws {@link ClientError} if the client raises an error. Thread-safe.
+ * The calls of one client object inside a driver. The driver has one object for each connection string, timeout,
+ * codec and token file. A call throws {@link ClientError} if the client raises an error. Thread-safe.
  *
  * @param url the connection string
  * @param timeout how long the client tries a call before it gives up
+ * @param tokenFile what the client's supplier of tokens reads; null for no supplier
  */
-public record Connection(Driver driver, String url, Duration timeout, Codec codec) {
+public record Connection(Driver driver, String url, Duration timeout, Codec codec, @Nullable Path tokenFile) {
 
     /** Says what values are: any JSON, a text, or bytes, which travel to and from the driver in Base64. */
     public enum Codec {
@@ -128,12 +130,20 @@ public record Connection(Driver driver, String url, Duration timeout, Codec code
     /** The values of a read, and the position up to which the log was read. */
     public record History(List<Entry> entries, Position next) {}
 
+    public Connection(Driver driver, String url, Duration timeout, Codec codec) {
+        this(driver, url, timeout, codec, null);
+    }
+
+    public Connection withTokensFrom(Path file) {
+        return new Connection(driver, url, timeout, codec, file);
+    }
+
     public Connection with(Codec other) {
-        return new Connection(driver, url, timeout, other);
+        return new Connection(driver, url, timeout, other, tokenFile);
     }
 
     public Connection with(Duration otherTimeout) {
-        return new Connection(driver, url, otherTimeout, codec);
+        return new Connection(driver, url, otherTimeout, codec, tokenFile);
     }
 
     /** Makes appends one after the other, without waiting in between, and then waits for their outcomes. */
@@ -222,7 +232,8 @@ public record Connection(Driver driver, String url, Duration timeout, Codec code
     }
 
     private ObjectNode request(String call) {
-        return JSON.createObjectNode().put("call", call).put("url", url).put("timeoutMillis", timeout.toMillis())
-                .put("codec", codec.name().toLowerCase(Locale.ROOT));
+        ObjectNode request = JSON.createObjectNode().put("call", call).put("url", url)
+                .put("timeoutMillis", timeout.toMillis()).put("codec", codec.name().toLowerCase(Locale.ROOT));
+        return tokenFile == null ? request : request.put("tokenFile", tokenFile.toString());
     }
 }
