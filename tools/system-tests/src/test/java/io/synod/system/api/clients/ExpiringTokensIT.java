@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The clients use the JWTs of a provider at three replicas, while those tokens expire and are withdrawn. */
-@Tag(Tags.SECURITY)
+@Tag(Tags.API)
 @Isolated("tokens last only seconds, while three replicas and the clients take the processors")
 class ExpiringTokensIT {
 
