@@ -151,7 +151,7 @@ class BothServersTests {
         JsonNode operation = document.path("paths").path("/api/greetings/{whom}").path("get");
         assertThat(operation.path("operationId").asString()).isEqualTo("greet");
         assertThat(operation.path("x-role").asString()).isEqualTo("reader");
-        assertThat(operation.path("responses").propertyNames()).containsExactly("200", "401", "429");
+        assertThat(operation.path("responses").propertyNames()).containsExactly("200", "401", "403", "429");
         assertThat(operation.at("/responses/200/content/application~1json/schema/$ref").asString())
                 .isEqualTo("#/components/schemas/Greeting");
         assertThat(document.at("/components/schemas/Greeting")).isEqualTo(ApiSchemas.object("""
