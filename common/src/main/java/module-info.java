@@ -28,12 +28,14 @@ open module synod.common {
     exports io.synod.cluster.key to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.cluster.property to synod.client, synod.embedded, synod.node,
             synod.spring.boot.starter, synod.storage;
+    exports io.synod.connection to synod.client, synod.embedded, synod.node;
     exports io.synod.erasure to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.decision to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.exchange to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.output to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.learner.relay to synod.client, synod.embedded, synod.node;
     exports io.synod.learner.session to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.setup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.state to synod.client, synod.embedded, synod.node, synod.storage;

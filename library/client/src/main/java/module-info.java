@@ -23,6 +23,7 @@ open module synod.client {
     exports io.synod.internal.read to synod.embedded;
     exports io.synod.internal.read.learner to synod.embedded;
     exports io.synod.internal.read.local to synod.embedded;
+    exports io.synod.internal.remote to synod.embedded;
     exports io.synod.internal.replicate to synod.embedded, synod.testing;
     exports io.synod.internal.replicate.admin to synod.embedded, synod.testing;
     exports io.synod.internal.replicate.call to synod.embedded, synod.testing;

@@ -18,6 +18,7 @@ open module synod.node {
     exports io.synod.node.access to synod.embedded;
     exports io.synod.node.api to synod.embedded;
     exports io.synod.node.client to synod.embedded;
+    exports io.synod.node.connection to synod.embedded;
     exports io.synod.node.http to synod.embedded;
     exports io.synod.node.learner to synod.embedded;
     exports io.synod.node.learner.call to synod.embedded;

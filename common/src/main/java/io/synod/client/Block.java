@@ -7,10 +7,11 @@ import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ValueBlocks;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.role.ProposerChoice;
 import org.jspecify.annotations.Nullable;
 
 /** A block of values with consecutive numbers. It is encoded once, and every send uses the same bytes. */
-final class Block {
+final class Block implements ProposerChoice.Sent {
 
     /** The value of {@link #timedFromNanos} if the block's decision says nothing about the round trip. */
     static final long NOT_TIMED = Long.MIN_VALUE;
@@ -115,5 +116,20 @@ final class Block {
      */
     boolean isRejected() {
         return refusal != null && refusal.isOfContents() && isCertainlyNotSubmitted();
+    }
+
+    @Override
+    public int proposer() {
+        return proposer;
+    }
+
+    @Override
+    public long moves() {
+        return moves;
+    }
+
+    @Override
+    public long lastSentNanos() {
+        return lastSentNanos;
     }
 }

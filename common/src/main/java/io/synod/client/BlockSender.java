@@ -6,6 +6,7 @@ import io.synod.client.pacing.ResendTimer;
 import io.synod.client.pacing.SendWindow;
 import io.synod.protocol.SessionId;
 import io.synod.role.Effects;
+import io.synod.role.ProposerChoice;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 

@@ -40,6 +40,7 @@ import io.synod.protocol.message.SubmitRefused;
 import io.synod.role.Effects;
 import io.synod.role.Links;
 import io.synod.role.Output;
+import io.synod.role.ProposerChoice;
 import io.synod.role.Role;
 import io.synod.role.Sender;
 import java.util.ArrayList;

@@ -15,6 +15,7 @@ import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.role.Effects;
 import io.synod.role.LinkWait;
+import io.synod.role.ProposerChoice;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

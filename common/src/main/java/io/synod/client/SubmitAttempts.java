@@ -2,6 +2,7 @@ package io.synod.client;
 
 import io.synod.protocol.Bytes;
 import io.synod.role.Effects;
+import io.synod.role.ProposerChoice;
 import org.jspecify.annotations.Nullable;
 
 /**

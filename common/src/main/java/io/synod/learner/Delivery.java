@@ -7,6 +7,7 @@ import io.synod.learner.output.LearnerRestored;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.SessionOpened;
 import io.synod.learner.output.ValueRun;
+import io.synod.learner.relay.Relay;
 import io.synod.learner.session.AppendVerdicts;
 import io.synod.learner.session.LateCopy;
 import io.synod.learner.session.RememberedKeys;
@@ -40,6 +41,7 @@ final class Delivery {
     private final TrimRequester trim;
     private final ErasureRequests erasures;
     private final AcceptorLeftovers leftovers;
+    private final Relay relay;
     private final LearnerRules rules;
     private LogState state;
     private final DurableProgress durable;
@@ -57,14 +59,16 @@ final class Delivery {
      * @param trim the trim requester, which is notified of each delivered instance
      * @param erasures the open requests, which are notified of each delivered erasure
      * @param leftovers is notified of each instance that may repeat an erased value
+     * @param relay is notified of each delivered instance
      */
     Delivery(LearnerSettings settings, LearnerRecovery recovered, ProgressReports reports, TrimRequester trim,
-            ErasureRequests erasures, AcceptorLeftovers leftovers, LearnerRules rules) {
+            ErasureRequests erasures, AcceptorLeftovers leftovers, Relay relay, LearnerRules rules) {
         this.settings = settings;
         this.reports = reports;
         this.trim = trim;
         this.erasures = erasures;
         this.leftovers = leftovers;
+        this.relay = relay;
         this.rules = rules;
         this.state = LogState.of(recovered, rules);
         this.durable = new DurableProgress(settings.storing(), rules);
@@ -139,6 +143,7 @@ final class Delivery {
             erasures.delivered(instance, batch, effects);
         }
         positions.delivered(instance, runs);
+        relay.onDelivered(state, runs);
         durable.delivered(batch.length());
         if (durable.isSnapshotDue() && state.changes().allowSnapshot(instance)
                 && state.snapshotBytesMax() <= LearnerSnapshot.STATE_BYTES_MAX) {
@@ -168,6 +173,7 @@ final class Delivery {
     /** Continues from a peer's snapshot, which is ahead of everything delivered here. */
     void restore(LearnerSnapshot taken, LogState read, Effects effects) {
         state = read;
+        relay.onSkipped();
         durable.skipTo(taken.instance());
         positions.begin(taken.instance());
         suspectSkipped();

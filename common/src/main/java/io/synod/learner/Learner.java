@@ -7,6 +7,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.output.ReadIndex;
 import io.synod.learner.output.TrimOutcome;
+import io.synod.learner.relay.Relay;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.learner.setup.LearnerSettings;
@@ -75,6 +76,7 @@ public final class Learner implements Role {
     private final TrimRequester trim;
     private final Delivery delivery;
     private final LocateHandler placeQuestions;
+    private final Relay relay;
     private final CutOffDetector cutOffDetector;
     private final LearnerStatus status;
     private final PeerInput peerInput;
@@ -133,7 +135,8 @@ public final class Learner implements Role {
         this.retentionRequests = new RetentionRequests(decisions);
         this.leftovers = new AcceptorLeftovers(settings.id(), rules);
         this.completion = new ErasureCompletion(settings, decisions, leftovers, rules);
-        this.delivery = new Delivery(settings, recovered, reports, trim, erasureRequests, leftovers, rules);
+        this.relay = new Relay(settings, decisions, this::logState);
+        this.delivery = new Delivery(settings, recovered, reports, trim, erasureRequests, leftovers, relay, rules);
         this.status = new LearnerStatus(settings, decisions, delivery, rules);
         this.peerInput = new PeerInput(settings.catchUp(), decisions, delivery);
         this.placeQuestions = new LocateHandler(delivery);
@@ -153,6 +156,7 @@ public final class Learner implements Role {
     @Override
     public void onStart(long nowNanos, Effects effects) {
         decisions.track(nowNanos);
+        relay.onStart(nowNanos);
         long first = delivery.state().position() + 1;
         cutOffDetector.start(nowNanos, first - 1);
         if (suspectLog != null) {
@@ -385,6 +389,7 @@ public final class Learner implements Role {
 
     @Override
     public void onMessage(Sender from, Message message, long nowNanos, Effects effects) {
+        relay.onMessage(from, message, nowNanos);
         if (!(message instanceof LearnerMessage own)) {
             return;
         }
@@ -470,6 +475,7 @@ public final class Learner implements Role {
                     decisions.known(), nowNanos, effects);
         }
         decisions.serveReads(nowNanos, effects);
+        relay.onRound(nowNanos, effects);
         reports.onRound(logId(), status.held(), delivery.state(), nowNanos, effects);
         trim.onRound(logId(), delivered(), nowNanos, effects);
         erasureRequests.onRound(nowNanos, effects);
@@ -493,7 +499,7 @@ public final class Learner implements Role {
     public long nextDeadlineNanos() {
         long next = Math.min(reports.nextDeadlineNanos(), trim.nextDeadlineNanos());
         next = Math.min(next, Math.min(erasureRequests.nextDeadlineNanos(), completion.nextDeadlineNanos()));
-        next = Math.min(next, retentionRequests.nextDeadlineNanos());
+        next = Math.min(next, Math.min(retentionRequests.nextDeadlineNanos(), relay.nextDeadlineNanos()));
         return decisions.isStopped() ? next
                 : Math.min(next, Math.min(delivery.nextDeadlineNanos(), decisions.nextDeadlineNanos()));
     }
@@ -506,6 +512,11 @@ public final class Learner implements Role {
     /** Returns what the learner knows now. */
     public LearnerView view(long nowNanos) {
         return status.view(reports.storageId(), erasureProgress(logState().lastErasure(), nowNanos), nowNanos);
+    }
+
+    /** Returns what relays the values of applications that are connected by URL. */
+    public Relay relay() {
+        return relay;
     }
 
     /** Returns the log's state, which only the event loop's thread may read. */

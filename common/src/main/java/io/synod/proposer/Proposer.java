@@ -10,7 +10,6 @@ import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
-import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
@@ -484,9 +483,6 @@ public class Proposer implements Role {
     }
 
     private void onSubmit(Sender from, Submit submit, long nowNanos, Effects out) {
-        if (from.node().type() != NodeType.CLIENT) {
-            return;
-        }
         if (state == State.LEADER || isSuccessor) {
             submits.onSubmitToLeader(from, submit, !isStorageFull(nowNanos), nowNanos, out);
         } else {

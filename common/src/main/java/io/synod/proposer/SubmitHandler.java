@@ -5,6 +5,7 @@ import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.message.Forward;
 import io.synod.protocol.message.ForwardRefused;
@@ -49,7 +50,7 @@ final class SubmitHandler {
         NodeId client = from.node();
         SubmitRefused.Reason refusal = isTooLarge(submit)
                 ? SubmitRefused.Reason.TOO_LARGE
-                : offer(submit.logId(), client.incarnation(), submit.entries(), open, nowNanos);
+                : offer(submit.logId(), from.incarnation(), submit.entries(), open, nowNanos);
         if (refusal != null) {
             refuse(client, submit.attempt(), refusal, settings.id(), out);
         }
@@ -76,9 +77,11 @@ final class SubmitHandler {
             return;
         }
         forwarded++;
+        // The leader's refusal finds its way back only to a client. A learner follows the hint, or repeats the submit.
+        long attempt = client.type() == NodeType.CLIENT ? submit.attempt() : Forward.NO_ATTEMPT;
         out.send(
                 settings.layout().proposer(leaderId),
-                new Forward(submit.logId(), client.incarnation(), submit.attempt(), submit.entries()));
+                new Forward(submit.logId(), from.incarnation(), attempt, submit.entries()));
         out.send(client, new LeaderHint(leaderId));
     }
 

@@ -27,6 +27,9 @@ public record Levels(int lowest, int highest) {
     /** The first protocol level at which the log decides its own retention. */
     public static final int RETENTION = 5;
 
+    /** The level from which learners relay the values of applications that are connected by URL (rule U1). */
+    public static final int RELAYING = RETENTION;
+
     /**
      * The highest level that is spoken to and by clients. Higher levels add bytes only among members, so raising the
      * level beyond this one locks out no application (rule M26).

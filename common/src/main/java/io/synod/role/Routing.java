@@ -110,7 +110,7 @@ public enum Routing {
             case ErasureAnswer unused -> CONFIGURED_LEARNER;
             case Located unused -> CONFIGURED_LEARNER;
             case KeyLocated unused -> CONFIGURED_LEARNER;
-            case Submit unused -> CLIENT;
+            case Submit unused -> ANY_LEARNER;
             case OwnSessions unused -> CLIENT;
             case Locate unused -> CLIENT;
             case LocateKey unused -> CLIENT;
@@ -133,13 +133,14 @@ public enum Routing {
 
     /**
      * Returns whether a message is for a role. A client also takes the messages for learners, because it contains a
-     * learner.
+     * learner. A learner also takes the answers to a submit, because it relays the values of applications.
      */
     public static boolean isFor(RoleType role, Message message) {
         return switch (role) {
             case ACCEPTOR -> message instanceof AcceptorMessage;
             case PROPOSER -> message instanceof ProposerMessage;
-            case LEARNER -> message instanceof LearnerMessage;
+            case LEARNER -> message instanceof LearnerMessage || message instanceof SubmitRefused
+                    || message instanceof LeaderHint;
             case CLIENT -> message instanceof LearnerMessage || message instanceof ClientMessage;
         };
     }

@@ -386,7 +386,7 @@ final class Inbox {
     private int fragmentedBytesMax(NodeType sender) {
         return switch (sender) {
             case CLIENT -> self.hosts(RoleType.PROPOSER) ? 1 + ProtocolLimits.MESSAGE_BYTES_MAX : 0;
-            case LEARNER -> REPORT_BYTES_MAX;
+            case LEARNER -> self.hosts(RoleType.PROPOSER) ? 1 + ProtocolLimits.MESSAGE_BYTES_MAX : REPORT_BYTES_MAX;
             case ACCEPTOR, PROPOSER, REPLICA -> 1 + ProtocolLimits.MESSAGE_BYTES_MAX;
         };
     }

@@ -28,14 +28,14 @@ public interface ClientLane {
     /** As {@link Client#next}, if the client is in the given log; otherwise 0. */
     long nextIn(LogId log);
 
-    /** As {@link Client#enableCatchUp}. */
-    void enableCatchUp();
+    /** As {@link Client#enableCatchUp}. A lane without a learner of its own never has to catch up. */
+    default void enableCatchUp() {}
 
     /** As {@link Client#onEnvelopes}. */
-    void onEnvelopes(EnvelopesNeeded request, EnvelopePage page);
+    default void onEnvelopes(EnvelopesNeeded request, EnvelopePage page) {}
 
     /** As {@link Client#onNoEnvelopes}. */
-    void onNoEnvelopes(EnvelopesNeeded request, String why);
+    default void onNoEnvelopes(EnvelopesNeeded request, String why) {}
 
     /** Returns the lane of a client that has the given number, from 0. */
     static ClientLane of(Client client, int lane) {

@@ -35,6 +35,16 @@ public interface StreamCalls {
         }
     }
 
+    /** Thrown when the only way to the cluster refuses the caller's token. */
+    final class DeniedException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        public DeniedException(Throwable refusal) {
+            super(refusal.getMessage(), refusal);
+        }
+    }
+
     /**
      * Returns the protocol level at which the learner reads the log; 0 if the learner's version does not support
      * streams.
@@ -76,6 +86,8 @@ public interface StreamCalls {
                 case SubmissionEffect.AskEnvelopes ask ->
                         new LearnerAnswer.Fetched(ask.learner().envelopes(ask.log(), ask.first()));
             };
+        } catch (DeniedException e) {
+            return new LearnerAnswer.Denied(AppendOutcome.Obstacle.DENIED, why(e));
         } catch (IOException e) {
             return new LearnerAnswer.Silent(why(e));
         } catch (InterruptedException e) {

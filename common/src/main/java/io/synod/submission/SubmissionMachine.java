@@ -207,6 +207,13 @@ public final class SubmissionMachine {
         }
     }
 
+    /** Takes the outcome of consecutive values from a lane that gives no {@link ClientOutput}s. */
+    public void onOutcome(long firstSerial, int count, ValueOutcome outcome, long nowNanos) {
+        inputNanos = nowNanos;
+        clearance = clearance.withPresentLog(presentLog.get());
+        calls.onOutcome(firstSerial, count, outcome);
+    }
+
     /** Asks the learners for instances that the acceptors have trimmed, and gives the client the answer (rule S14). */
     public void onEnvelopesNeeded(EnvelopesNeeded request, long nowNanos) {
         inputNanos = nowNanos;

@@ -128,7 +128,7 @@ public final class Submissions implements OutputSink {
 
     /** Only the loop's thread uses the machine. */
     private final SubmissionMachine machine;
-    private final EventLoop loop;
+    private final SubmissionLoop loop;
     private final Supplier<LogId> presentLog;
     private final Function<StreamCalls, Executor> asking;
     private final RequestBatcher batcher = new RequestBatcher(this::submit);
@@ -141,7 +141,7 @@ public final class Submissions implements OutputSink {
     /** Creates the object for a service, which asks each question to a learner on a virtual thread. */
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners) {
-        this(client, loop, deadlineNanos, presentLog, learners,
+        this(ClientLane.of(client, 0), SubmissionLoop.of(loop), deadlineNanos, presentLog, learners,
                 learner -> question -> Thread.ofVirtual().name("synod-question").start(question));
     }
 
@@ -154,10 +154,9 @@ public final class Submissions implements OutputSink {
      * @param asking gives what runs the calls to a learner, which wait for their answers. The calls to one learner must
      *     not wait for those to another
      */
-    public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
+    public Submissions(ClientLane lane, SubmissionLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, Function<StreamCalls, Executor> asking) {
-        this.machine = new SubmissionMachine(ClientLane.of(client, 0), deadlineNanos, presentLog, learners,
-                new SplittableRandom());
+        this.machine = new SubmissionMachine(lane, deadlineNanos, presentLog, learners, new SplittableRandom());
         this.loop = loop;
         this.presentLog = presentLog;
         this.asking = asking;
@@ -311,7 +310,7 @@ public final class Submissions implements OutputSink {
             return;
         }
         arrivals.add(arrival);
-        if (before == 0 && !loop.execute((nowNanos, effects) -> takeAll(nowNanos)) || hasEnded()) {
+        if (before == 0 && !loop.execute(this::takeAll) || hasEnded()) {
             refuseAll();
         }
     }
@@ -350,12 +349,11 @@ public final class Submissions implements OutputSink {
     }
 
     private boolean hasEnded() {
-        return loop.state() == EventLoop.State.STOPPED || loop.state() == EventLoop.State.FAILED;
+        return loop.whyEnded() != null;
     }
 
     private String whyEnded() {
-        Throwable failure = loop.failure();
-        return failure == null ? "the node has stopped" : failure.toString();
+        return String.valueOf(loop.whyEnded());
     }
 
     private void end() {
@@ -378,6 +376,12 @@ public final class Submissions implements OutputSink {
             machine.onEnvelopesNeeded(request, System.nanoTime());
             runEffects();
         }
+    }
+
+    /** See {@link SubmissionMachine#onOutcome}. Only the loop calls it. */
+    public void onOutcome(long firstSerial, int count, ValueOutcome outcome, long nowNanos) {
+        machine.onOutcome(firstSerial, count, outcome, nowNanos);
+        runEffects();
     }
 
     private void runEffects() {

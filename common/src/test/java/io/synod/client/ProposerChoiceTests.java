@@ -7,6 +7,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.role.ProposerChoice;
 import io.synod.role.ScriptedLink;
 import org.junit.jupiter.api.Test;
 

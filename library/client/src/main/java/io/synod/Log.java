@@ -3,10 +3,10 @@ package io.synod;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.read.ErasureClient;
+import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.StreamLists;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.local.ReadIndexClient;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -38,17 +38,17 @@ public final class Log<T> {
     private record Name(long log, String text) {}
 
     private final Appender appender;
-    private final ReadIndexClient readIndexes;
+    private final LogAccess readIndexes;
     private final Learners learners;
     private final Codec<T> codec;
     private final boolean hasErased;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
-    Log(Appender appender, ReadIndexClient readIndexes, Learners learners, Codec<T> codec) {
+    Log(Appender appender, LogAccess readIndexes, Learners learners, Codec<T> codec) {
         this(appender, readIndexes, learners, codec, false);
     }
 
-    private Log(Appender appender, ReadIndexClient readIndexes, Learners learners, Codec<T> codec,
+    private Log(Appender appender, LogAccess readIndexes, Learners learners, Codec<T> codec,
             boolean hasErased) {
         this.hasErased = hasErased;
         this.appender = appender;
@@ -176,8 +176,13 @@ public final class Log<T> {
         }
         List<LogId> valid = new ArrayList<>();
         for (Position one : positions) {
-            valid.add(appender.check(one.logId(), AtomicAppend.of(false, List.of(),
-                    List.of(new AtomicAppend.Move("-", LogPosition.NOWHERE, placeOf(one))), List.of())).log());
+            // The question names what the append names, since a token may be limited to those names.
+            valid.add(appender.check(one.logId(), append.moves.isEmpty()
+                    ? AtomicAppend.of(false, List.of(), List.of(),
+                            List.of(new AtomicAppend.Condition(append.conditions.getFirst().stream(), placeOf(one))))
+                    : AtomicAppend.of(false, List.of(), List.of(new AtomicAppend.Move(
+                            append.moves.getFirst().consumer(), LogPosition.NOWHERE, placeOf(one))), List.of()))
+                    .log());
         }
         // If the log has changed during the checks, all positions are checked again as those of the earlier log.
         return valid.getFirst();
@@ -203,6 +208,7 @@ public final class Log<T> {
         return switch (impossible.obstacle()) {
             case GONE, OTHER_LOG -> new LogGoneException(impossible.message());
             case UNAVAILABLE -> new RefusedException(RefusedException.Reason.UNAVAILABLE, impossible.message());
+            case DENIED -> new DeniedException(impossible.message());
             case NOT_UPGRADED, BEYOND_THE_END, TOO_MANY_CONSUMERS -> new SynodException(impossible.message());
         };
     }

@@ -23,7 +23,8 @@ public final class RefusedException extends SynodException {
 
         static Reason of(RefusalReason reason) {
             return switch (reason) {
-                case OVERLOADED, QUEUE_FULL, NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, CONFLICT -> UNAVAILABLE;
+                case OVERLOADED, QUEUE_FULL, NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, CONFLICT, DENIED ->
+                        UNAVAILABLE;
                 case TOO_LARGE -> TOO_LARGE;
                 case KEY_OF_ANOTHER_VALUE -> KEY_OF_ANOTHER_VALUE;
                 case NOT_RUNNING -> CLOSED;

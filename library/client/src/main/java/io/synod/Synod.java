@@ -1,14 +1,17 @@
 package io.synod;
 
 import io.synod.cluster.ClusterFile;
+import io.synod.cluster.http.ConnectionString;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.CallbackWatch;
 import io.synod.internal.append.Callbacks;
 import io.synod.internal.attach.Attachment;
+import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.local.LocalLog;
+import io.synod.internal.read.learner.WebSocketHandshake;
+import io.synod.internal.remote.RemoteConnection;
 import io.synod.internal.replicate.Copies;
 import io.synod.internal.replicate.object.ObjectCopy;
 import io.synod.runtime.thread.Threads;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,15 +34,15 @@ import org.jspecify.annotations.Nullable;
  * A connection to a cluster. An application needs only one connection, and closes it at shutdown. Thread-safe.
  *
  * <pre>{@code
- * try (Synod synod = Synod.connect(Path.of("cluster.properties"))) {
+ * try (Synod synod = Synod.connect("synod://localhost:8500")) {
  *     Position position = synod.log(Codec.TEXT).append("hello").join();
  * }
  * }</pre>
  */
 public final class Synod implements AutoCloseable {
 
-    /** A client node of this process, together with the objects that write and read the log through that node. */
-    private record OwnNode(Appender appender, LocalLog log, Copies copies) {}
+    /** A session of this process, together with the objects that write and read the log through it. */
+    private record OwnNode(Appender appender, LogAccess log, Copies copies) {}
 
     private final Attachment attachment;
     private final Learners learners;
@@ -63,8 +67,42 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
+     * Connects by a connection string, such as {@code synods://TOKEN@one,two,three:8502?ca=/etc/synod/ca.pem}. One
+     * WebSocket to a learner or replica carries everything, so one address of a balancer is enough. The call does not
+     * wait for the cluster: the connection is made, and made again, in the background. Calls fail with a
+     * {@link DeniedException} if the token is refused.
+     *
+     * @param url {@code synod://[TOKEN@]host[:port],...}, or {@code synods://} for TLS. The default port is 8500, and
+     *     {@code ?ca=FILE} names a PEM file with the authorities to trust in place of the JVM's
+     * @throws SynodException if the string has another form, or its file cannot be used. No message shows the token
+     */
+    public static Synod connect(String url) {
+        return connect(url, ConnectOptions.DEFAULT);
+    }
+
+    /**
+     * Connects as {@link #connect(String)} does, with a supplier of tokens or another deadline.
+     *
+     * @throws SynodException also if both the string and the options give a token
+     */
+    public static Synod connect(String url, ConnectOptions options) {
+        try {
+            ConnectionString parsed =
+                    ConnectionString.parse(Objects.requireNonNull(url, "the connection string is null"));
+            if (parsed.token() != null && options.tokens != null) {
+                throw new SynodException("the connection string has a token, and there is a supplier of tokens too");
+            }
+            return new Synod(Attachment.to(
+                    new RemoteConnection(parsed, options.tokens, options.deadline, WebSocketHandshake.Dialer.TCP)),
+                    null);
+        } catch (IllegalArgumentException | ConfigurationException e) {
+            throw new SynodException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /**
      * Connects to the cluster that a cluster file describes. {@code synod up} writes such a file, and you can also
-     * write the file by hand.
+     * write the file by hand. The process then talks to every node by UDP, and its client key lets it write anything.
      *
      * @throws SynodException if the file does not describe a cluster. The message says why in one line
      */
@@ -105,7 +143,7 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log().readIndexes(), learners, codec);
+        return new Log<>(node.appender(), node.log(), learners, codec);
     }
 
     private synchronized OwnNode values() {
@@ -137,13 +175,11 @@ public final class Synod implements AutoCloseable {
      */
     private OwnNode start(boolean forApplication) {
         try {
-            Appender appender = Appender.start(attachment.nodes(),
-                    attachment.settings().get().withLocates(forApplication), learners::streamCalls, callbacks,
-                    forApplication);
+            Attachment.Client client = attachment.clients().make(forApplication);
+            Appender appender = new Appender(client.submitter(), learners::streamCalls, callbacks, forApplication);
             callbackWatch.start();
-            learners.follow(appender.node().node()::memberships);
-            LocalLog log = LocalLog.of(appender.client(), appender.node(), learners);
-            return new OwnNode(appender, log, new Copies(appender, log, learners, attachment.scratch()));
+            return new OwnNode(appender, client.log(),
+                    new Copies(appender, client.log(), learners, attachment.scratch()));
         } catch (ConfigurationException e) {
             throw new SynodException(String.valueOf(e.getMessage()), e);
         } catch (Failure e) {
@@ -166,7 +202,7 @@ public final class Synod implements AutoCloseable {
      *     Callbacks of the future run on a thread of this library, and should not block that thread
      */
     public CompletableFuture<Position> position() {
-        return commands().log().readIndexes().askShared().handleAsync((readIndex, failure) -> {
+        return commands().log().askShared().handleAsync((readIndex, failure) -> {
             if (failure != null) {
                 throw SynodException.of(failure);
             }

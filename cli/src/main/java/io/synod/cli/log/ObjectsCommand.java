@@ -15,6 +15,7 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.append.NodeSubmitter;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.replicate.admin.ObjectAdmin;
 import io.synod.protocol.Bytes;
@@ -106,7 +107,8 @@ public final class ObjectsCommand implements Callable<Integer> {
         }
         Learners learners = Learners.of(file, calls);
         try (Callbacks callbacks = new Callbacks();
-                Appender appender = Appender.start(role -> ClientNode.of(file, role), file.clientSettings(),
+                Appender appender = new Appender(
+                        new NodeSubmitter(role -> ClientNode.of(file, role), file.clientSettings()),
                         learners::streamCalls, callbacks, false)) {
             out.println(object == null
                     ? "from instance "

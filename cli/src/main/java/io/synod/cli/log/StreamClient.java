@@ -9,6 +9,7 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.append.NodeSubmitter;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -34,7 +35,7 @@ public final class StreamClient implements AutoCloseable {
 
     public StreamClient(ClusterFile file, ServiceCalls calls, ClientSettings settings) {
         try {
-            appender = Appender.start(role -> ClientNode.of(file, role), settings,
+            appender = new Appender(new NodeSubmitter(role -> ClientNode.of(file, role), settings),
                     Learners.of(file, calls)::streamCalls, callbacks, true);
         } catch (Failure e) {
             callbacks.close();
@@ -83,7 +84,7 @@ public final class StreamClient implements AutoCloseable {
         return new CommandFailure(switch (impossible.obstacle()) {
             case GONE -> ExitStatus.GONE;
             case UNAVAILABLE -> ExitStatus.UNREACHABLE;
-            case NOT_UPGRADED, OTHER_LOG, BEYOND_THE_END, TOO_MANY_CONSUMERS -> ExitStatus.REFUSED;
+            case NOT_UPGRADED, OTHER_LOG, BEYOND_THE_END, TOO_MANY_CONSUMERS, DENIED -> ExitStatus.REFUSED;
         }, impossible.message());
     }
 

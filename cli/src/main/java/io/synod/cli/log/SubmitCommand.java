@@ -13,6 +13,7 @@ import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.append.NodeSubmitter;
 import io.synod.internal.read.learner.Learners;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.Bytes;
@@ -127,15 +128,15 @@ public final class SubmitCommand implements Callable<Integer> {
         // Values without labels need no call to a learner, and so no token and no certificates.
         Supplier<List<StreamCalls>> learners =
                 labels.isEmpty() ? List::of : Learners.of(file, cluster.calls(file))::streamCalls;
+        NodeSubmitter submitter = new NodeSubmitter(role -> ClientNode.of(file, role), settings);
         try (Callbacks callbacks = new Callbacks();
-                Appender appender =
-                        Appender.start(role -> ClientNode.of(file, role), settings, learners, callbacks, true)) {
+                Appender appender = new Appender(submitter, learners, callbacks, true)) {
             if (!labels.isEmpty()) {
                 appender.requireStreams();
             }
             @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
             SubmitTally tally = report.await(submitted);
-            ClientProcess.requireAlive(appender.node().loop());
+            ClientProcess.requireAlive(submitter.node().loop());
             tally.summary(appender.hasOpenedSession(), System.nanoTime() - startNanos).forEach(err::println);
             if (stoppedEarly) {
                 err.println("synod: stopped there; nothing after line " + submitted + " of the input was submitted");
@@ -250,10 +251,10 @@ public final class SubmitCommand implements Callable<Integer> {
 
     /** Says why nothing happens, if the cluster has opened no session. */
     private static void tellWhyItWaits(Appender appender, PrintWriter err) {
-        if (appender.hasOpenedSession()) {
+        if (appender.hasOpenedSession() || !(appender.submitter() instanceof NodeSubmitter own)) {
             return;
         }
-        var _ = appender.node().loop().call((nowNanos, _) -> appender.client().view(nowNanos)).thenAcceptAsync(view -> {
+        var _ = own.node().loop().call((nowNanos, _) -> own.client().view(nowNanos)).thenAcceptAsync(view -> {
             List<LearnerView.AcceptorView> acceptors = view.learner().acceptors();
             long answering = acceptors.stream().filter(LearnerView.AcceptorView::registered).count();
             err.println("synod: waiting for the cluster: " + answering + " of " + acceptors.size()

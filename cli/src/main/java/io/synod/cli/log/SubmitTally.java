@@ -91,6 +91,7 @@ final class SubmitTally {
                             + " another log"
                     : "the cluster did not open a session before the deadline; 'synod status' says what runs,"
                             + " and whether this client's keys are out of date";
+            case DENIED -> "the cluster does not take them from this caller";
             case QUEUE_FULL -> "too many values waited at the client";
             case NOT_RUNNING -> "the client has stopped";
             case SESSION_ENDED -> "its session ended first";

@@ -175,7 +175,7 @@ final class SubmitHandlers {
             case QUEUE_FULL -> overloaded("Too many values wait at this client.");
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
-            case NOT_SENT -> notSubmitted(reason.name(),
+            case NOT_SENT, DENIED -> notSubmitted(reason.name(),
                     "It could not be sent before the deadline, or the cluster has changed to another log. A cluster"
                             + " does not answer while it has no quorum, cannot be reached, or has other keys than this"
                             + " service.");

@@ -36,6 +36,8 @@ public enum RefusalReason {
      */
     CONFLICT,
 
+    /** A learner does not relay the value of an application, because of its token or the cluster's protocol level. */
+    DENIED,
     /** The client did not take the value, because too many values were already waiting. */
     QUEUE_FULL,
     /** The client node has stopped or failed, and did not take the value. */

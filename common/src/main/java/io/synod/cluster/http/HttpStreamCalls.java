@@ -9,14 +9,12 @@ import io.synod.submission.outcome.AppendOutcome;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 
 /** Asks a learner in another process about streams, and for trimmed instances. */
-public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implements StreamCalls {
+public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
 
     /** The URL path that both {@link #streamLevel} and {@link #check} call. */
     public static final String PATH = "/peer/streams";
@@ -31,9 +29,13 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
     private static final Duration ENVELOPES_MAX = Duration.ofSeconds(5);
     private static final Duration CHECK_MAX = Duration.ofSeconds(15);
 
+    public HttpStreamCalls(ServiceCalls calls, PeerAddress address) {
+        this(new HttpEndpoint(calls, address));
+    }
+
     @Override
     public int streamLevel() throws IOException {
-        ServiceCalls.Answer answer = calls.call(address, PATH, null, LEVEL_MAX);
+        ServiceCalls.Answer answer = learner.call(PATH, null, LEVEL_MAX);
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             return 0;
         }
@@ -46,23 +48,20 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
     @Override
     public AppendFindings check(LogId log, AtomicAppend append)
             throws IOException, InterruptedException, ImpossibleException {
-        HttpRequest.Builder request = HttpRequest
-                .newBuilder(URI.create(calls.scheme() + "://" + address + PATH + "?log=" + log)).timeout(CHECK_MAX)
-                .header("Content-Type", "application/octet-stream")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(append.toBytes().toByteArray()));
-        HttpResponse<byte[]> answer =
-                calls.client().send(calls.authorize(request).build(), HttpResponse.BodyHandlers.ofByteArray());
-        if (answer.statusCode() == HttpURLConnection.HTTP_CONFLICT) {
+        Endpoint.Reply answer = learner.send("POST", PATH + "?log=" + log,
+                Map.of("Content-Type", "application/octet-stream"), Endpoint.Body.of(append.toBytes().toByteArray()),
+                CHECK_MAX);
+        if (answer.status() == HttpURLConnection.HTTP_CONFLICT) {
             throw new ImpossibleException(AppendOutcome.Obstacle.OTHER_LOG,
-                    refusal(answer.statusCode(), answer.body()));
+                    refusal(answer.status(), answer.body()));
         }
-        if (answer.statusCode() == BEYOND_THE_END) {
+        if (answer.status() == BEYOND_THE_END) {
             throw new ImpossibleException(AppendOutcome.Obstacle.BEYOND_THE_END,
                     Objects.requireNonNullElse(ProblemDetails.parse(answer.body()).detail(),
                             "a position lies beyond the end of the log"));
         }
-        if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(refusal(answer.statusCode(), answer.body()));
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(refusal(answer.status(), answer.body()));
         }
         return AppendFindings.read(answer.body());
     }
@@ -70,7 +69,7 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
     @Override
     public EnvelopePage envelopes(LogId log, long first) throws IOException {
         ServiceCalls.Answer answer =
-                calls.call(address, ENVELOPES_PATH + "?log=" + log + "&from=" + first, null, ENVELOPES_MAX);
+                learner.call(ENVELOPES_PATH + "?log=" + log + "&from=" + first, null, ENVELOPES_MAX);
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             throw new IOException("it is of a version before 0.5.0");
         }
@@ -96,6 +95,6 @@ public record HttpStreamCalls(ServiceCalls calls, PeerAddress address) implement
 
     @Override
     public String toString() {
-        return "the learner at " + address;
+        return "the learner at " + learner;
     }
 }

@@ -153,7 +153,7 @@ public final class ServiceCalls {
      */
     public static String readToken(Path file) throws IOException {
         String token = TextFile.read(file, TOKEN_BYTES_MAX, TextFile.Comments.OF_WHOLE_LINES).strip();
-        if (token.isEmpty() || !token.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
+        if (!ConnectionString.isToken(token)) {
             throw new IOException("it holds no token, which is one line of printable ASCII");
         }
         return token;

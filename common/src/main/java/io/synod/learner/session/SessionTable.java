@@ -114,6 +114,11 @@ public final class SessionTable implements OpenSessions.Turns {
         return sessions.all();
     }
 
+    /** Returns an open session; null if it has ended, or is not open yet. */
+    public @Nullable Session find(SessionId id) {
+        return sessions.find(id);
+    }
+
     /** Returns the values that wait for earlier values of their sessions. */
     public List<LogEntry.Values> bufferedValues() {
         return sessions.waiting().stream().flatMap(session -> session.buffered().stream()).map(Session.Buffered::values)

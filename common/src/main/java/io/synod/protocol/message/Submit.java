@@ -4,7 +4,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 
 /**
- * Client to proposer: entries for the log.
+ * Client to proposer: entries for the log. From protocol level 5 on, a configured learner sends it too (rule U1).
  *
  * @param logId the log that the entries are for. The submit names its log because another log may have a session with
  *     the same id

@@ -20,7 +20,7 @@ public sealed interface ValueOutcome {
     /**
      * The value was definitely not delivered, and never will be.
      *
-     * @param detail why the node ended, for {@link RefusalReason#NOT_RUNNING}; otherwise empty
+     * @param detail the cause in words, where the reason alone does not tell it; otherwise empty
      */
     record Refused(RefusalReason reason, String detail) implements ValueOutcome {
 

@@ -28,7 +28,7 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /** The WebSocket, the meters and the endpoints of a node's learner. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
-@Import(LearnerWebSocketConfiguration.class)
+@Import({LearnerWebSocketConfiguration.class, ConnectionConfiguration.class})
 public class LearnerConfiguration {
 
     @Bean

@@ -37,7 +37,7 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
     /** The attribute that holds the {@link TokenWatch}. */
     private static final String WATCH = "synod.watch";
     /** How long Tomcat lets a send wait, in milliseconds. */
-    private static final String SEND_TIMEOUT = "org.apache.tomcat.websocket.BLOCKING_SEND_TIMEOUT";
+    static final String SEND_TIMEOUT = "org.apache.tomcat.websocket.BLOCKING_SEND_TIMEOUT";
 
     private final DeliveredLog delivered;
     private final Subscribers subscribers;

@@ -88,7 +88,8 @@ public sealed class Failure extends RuntimeException {
     public static @Nullable Failure of(ValueOutcome outcome) {
         return switch (outcome) {
             case ValueOutcome.Decided unused -> null;
-            case ValueOutcome.Refused refused -> new Refused(refused.reason(), explain(refused));
+            case ValueOutcome.Refused refused -> refused.reason() == RefusalReason.DENIED ? new Denied(explain(refused))
+                    : new Refused(refused.reason(), explain(refused));
             case ValueOutcome.NodeFailed(String why) -> new OutcomeUnknown(why + "; the value may be in the log");
             case ValueOutcome.Unknown unknown ->
                     new OutcomeUnknown("the answer was missed, or did not come in time; the value may be in the log"
@@ -108,9 +109,11 @@ public sealed class Failure extends RuntimeException {
             case QUEUE_FULL -> "too many values are waiting in this process; the value is not in the log";
             case NO_LEADER -> untilDeadline("no proposer led");
             case OVERLOADED -> untilDeadline("proposers or acceptors had no room");
-            case NOT_SENT -> "it could not be sent before the deadline, or the cluster has changed to another log;"
-                    + " the value is not in the log. A cluster does not answer while it has no quorum, cannot be"
-                    + " reached, or has other keys than this client";
+            case DENIED -> refused.detail() + "; the value is not in the log";
+            case NOT_SENT -> !refused.detail().isEmpty() ? refused.detail() + "; the value is not in the log"
+                    : "it could not be sent before the deadline, or the cluster has changed to another log;"
+                            + " the value is not in the log. A cluster does not answer while it has no quorum, cannot"
+                            + " be reached, or has other keys than this client";
             case SESSION_ENDED -> untilDeadline("the session ended");
             case MALFORMED ->
                     untilDeadline("the proposers did not understand this library; it may be newer than they are");

@@ -41,7 +41,8 @@ final class Wiring {
     static Map<String, String> of(Synod synod) {
         Wiring wiring = new Wiring();
         Attachment attachment = (Attachment) field(synod, "attachment");
-        wiring.facts.put("the client's settings", attachment.settings().get().toString());
+        wiring.facts.put("the client's settings",
+                ((Supplier<?>) field(attachment.clients(), "settings")).get().toString());
         wiring.facts.put("the client's learners", attachment.learners().all().toString());
         wiring.follow("the member", replicaOf(synod));
         wiring.facts.put("the member's growth", kindOf(field(replicaOf(synod), "growth")));

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.synod.answer.JsonDoc;
+import io.synod.connection.Channel;
+import io.synod.learner.relay.SessionReport;
 import io.synod.node.api.Api;
 import io.synod.node.http.Call;
 import io.synod.protocol.Bytes;
@@ -123,13 +125,20 @@ class LimitedTokenTests {
                         .toBytes());
     }
 
-    /** One call at one server. */
-    private record Door(Call call, int port) {
+    /** One call at one server, by plain HTTP or within a connection. */
+    private record Door(Call call, int port, boolean inConnection) {
 
         Answer send(String token, String query, String body, String... headers) throws IOException {
             String path = call.path().replace("{instance}", Long.toString(instance))
                     .replace("{group...}", "liveness").replace("{file...}", "access.js").replaceAll("\\{.*}", "x");
-            return replica.send(port, token, call.method() + " " + path + query, body, headers);
+            if (!inConnection) {
+                return replica.send(port, token, call.method() + " " + path + query, body, headers);
+            }
+            try (RawConnection connection = new RawConnection(port, token)) {
+                return connection.send(call.method() + " " + path + query, body, headers);
+            } catch (InterruptedException e) {
+                throw new IOException(e);
+            }
         }
 
         void refuses(String query, String body, String... headers) throws IOException {
@@ -164,11 +173,14 @@ class LimitedTokenTests {
     @MethodSource("calls")
     void aTokenForAnotherPrefixGetsNothingFrom(Call call) throws Exception {
         for (int port : call.whyNotEmbedded() == null ? replica.ports() : List.of(replica.servicePort)) {
-            Door door = new Door(call, port);
-            if (REFUSED.contains(call.id())) {
-                door.refuses("", "");
-            } else {
-                probe(door);
+            for (Door door : List.of(new Door(call, port, false), new Door(call, port, true))) {
+                if (door.inConnection && !call.path().matches("/(api|peer)/.*")) {
+                    assertThat(door.send(OPS, "", "").status()).as("%s", door).isEqualTo(404);
+                } else if (REFUSED.contains(call.id())) {
+                    door.refuses("", "");
+                } else {
+                    probe(door);
+                }
             }
         }
     }
@@ -182,7 +194,7 @@ class LimitedTokenTests {
                 door.admitsOnlyOwner("", text(ObjectLayout.head("secret", false)));
             }
             case "append" -> {
-                for (String append : foreignAppends("post")) {
+                for (String append : foreignAppends("post-" + door.inConnection)) {
                     door.admitsOnlyOwner("", json(append));
                 }
             }
@@ -192,6 +204,21 @@ class LimitedTokenTests {
                 }
             }
             case "submitByWebSocket" -> probeFrames(door);
+            case "connect" -> probeChannels(door);
+            case "subscribeInConnection" -> {
+                refusesWideReads(door);
+                if (door.inConnection) {
+                    door.admitsOnlyOwner("?from=1&stream=secret", "");
+                    door.admitsOnlyOwner("?from=1&progress=true&object=secret", "");
+                    door.hides("?from=1&stream=own*");
+                    door.hides("?from=1&object=own");
+                }
+            }
+            case "findNewestCheckpoint" -> {
+                door.admitsOnlyOwner("?name=synod-object/secret", "");
+                door.admitsOnlyOwner("?name=secret", "");
+            }
+            case "readExtent" -> door.hides("");
             case "subscribe" -> probeSubscription(door);
             case "readValues", "readBinaryPage" -> {
                 for (String type : List.of("*/*", "application/x-ndjson")) {
@@ -249,6 +276,26 @@ class LimitedTokenTests {
         WebSocket socket = replica.open(door.port, OTHER, "/ws/values?from=earliest&stream=own", frames);
         assertThat(frames.received.take()).contains("own").doesNotContain("secret");
         socket.abort();
+    }
+
+    /** The calls within a connection are doors of their own, so only the values of sessions are left to try. */
+    private static void probeChannels(Door door) throws Exception {
+        assertThat(Channel.Kind.values()).as("a new kind of channel needs a probe here")
+                .containsOnly(Channel.Kind.CALL, Channel.Kind.SESSION);
+        List<Bytes> values = new ArrayList<>(foreignQuestions("session-" + door.port));
+        values.add(Bytes.wrap(ObjectLayout.head("secret", false)));
+        values.add(new Labels(List.of("both", "secret"), Map.of()).attachTo(Bytes.EMPTY));
+        try (RawConnection other = new RawConnection(door.port, OTHER);
+                RawConnection owner = new RawConnection(door.port, OWNER)) {
+            for (Bytes value : values) {
+                assertThat(other.submit(value, "k")).isInstanceOf(SessionReport.Rejected.class);
+                assertThat(other.submit(value, null)).isInstanceOf(SessionReport.Rejected.class);
+                assertThat(owner.submit(value, "k")).isNotInstanceOf(SessionReport.Rejected.class);
+            }
+            assertThat(other.submit(Bytes.ofUtf8("plain"), null)).isInstanceOf(SessionReport.Rejected.class);
+            assertThat(other.submit(new Labels(List.of("own"), Map.of()).attachTo(Bytes.EMPTY), "k"))
+                    .as("the owner has used that key too").isInstanceOf(SessionReport.Placed.class);
+        }
     }
 
     private static void probeFrames(Door door) throws Exception {

@@ -64,7 +64,8 @@ record OutcomeRun(Status status, long number, int count, LogId log, long instanc
                 case OVERLOADED, QUEUE_FULL -> Status.OVERLOADED;
                 case TOO_LARGE -> Status.TOO_LARGE;
                 case KEY_OF_ANOTHER_VALUE -> Status.KEY_OF_ANOTHER_VALUE;
-                case NO_LEADER, MALFORMED, NOT_SENT, SESSION_ENDED, NOT_RUNNING, CONFLICT -> Status.NOT_SUBMITTED;
+                case NO_LEADER, MALFORMED, NOT_SENT, DENIED, SESSION_ENDED, NOT_RUNNING, CONFLICT ->
+                        Status.NOT_SUBMITTED;
             }, number, count);
         };
     }

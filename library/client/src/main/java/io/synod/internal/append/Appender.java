@@ -1,35 +1,28 @@
 package io.synod.internal.append;
 
-import io.synod.client.Client;
-import io.synod.client.ClientSettings;
-import io.synod.client.output.ClientOutput;
 import io.synod.cluster.BufferSizes;
-import io.synod.cluster.ClientNode;
 import io.synod.internal.Failure;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
-import io.synod.role.Role;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.concurrent.Workers;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a client node for the library or the command line, and passes values and appends to the node's
+ * Runs a {@link Submitter} for the library or the command line, and passes values and appends to its
  * {@link Submissions}. This class adds what an application needs: a limit on memory, statistics, and the thread of the
  * callbacks. A thread that submits while 16 MB are under way, or less in a small heap, waits until there is room. The
  * values of one thread keep their order in the log. Thread-safe.
@@ -40,9 +33,7 @@ public final class Appender implements AutoCloseable {
     private static final long PUT_OFF_BYTES_MAX = 1L << 20;
     private static final int QUESTIONS_AT_A_TIME_MAX = 128;
 
-    private final Client client;
-    private final long deadlineNanos;
-    private final ClientNode node;
+    private final Submitter submitter;
     private final Submissions submissions;
     private final Callbacks callbacks;
     /** Each learner has its own threads, by its name, so that one which hangs cannot occupy them all. */
@@ -56,48 +47,25 @@ public final class Appender implements AutoCloseable {
     private volatile boolean holds;
     private volatile boolean closed;
     private final ByteBudget budget = new ByteBudget(UNDER_WAY_BYTES);
-    private volatile boolean hasOpenedSession;
     private final LongAdder decided = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
 
-    private Appender(Function<Role, ClientNode> nodes, ClientSettings settings,
-            Supplier<List<StreamCalls>> learners, Callbacks callbacks, boolean forApplication) {
-        this.client = new Client(settings, ClientNode.newRandom());
-        this.node = nodes.apply(client);
-        this.submissions = new Submissions(client, node.loop(), settings.deadlineNanos(),
-                this::presentLog, learners, learner -> questions.computeIfAbsent(learner.toString(),
-                        name -> new Workers("synod-question", QUESTIONS_AT_A_TIME_MAX)));
-        this.callbacks = callbacks;
-        this.deadlineNanos = settings.deadlineNanos();
-        this.outcomes = forApplication ? this::callBack : Runnable::run;
-        node.addOutputs(new LagWarning());
-        node.addOutputs(output -> {
-            if (output instanceof ClientOutput.SessionOpened) {
-                hasOpenedSession = true;
-            }
-            submissions.accept(output);
-        });
-    }
-
     /**
-     * Starts an appender with its client node.
+     * Makes an appender, and starts its submitter.
      *
-     * @param nodes makes the node of the client, which does not run yet
      * @param learners gives the learners that are asked about streams; it must not block
      * @param forApplication whether outcomes are told on the thread of the callbacks. Otherwise they are told on the
      *     loop's thread, or on the submitting thread
-     * @throws Failure if no UDP socket can be opened
+     * @throws Failure if the submitter cannot start
      */
-    public static Appender start(Function<Role, ClientNode> nodes, ClientSettings settings,
-            Supplier<List<StreamCalls>> learners, Callbacks callbacks, boolean forApplication) {
-        Appender appender = new Appender(nodes, settings, learners, callbacks, forApplication);
-        try {
-            appender.node.start();
-        } catch (IOException e) {
-            throw new Failure("cannot open a UDP socket: " + e.getMessage(), e);
-        }
-        return appender;
+    public Appender(Submitter submitter, Supplier<List<StreamCalls>> learners, Callbacks callbacks,
+            boolean forApplication) {
+        this.submitter = submitter;
+        this.callbacks = callbacks;
+        this.outcomes = forApplication ? this::callBack : Runnable::run;
+        this.submissions = submitter.start(learners, learner -> questions.computeIfAbsent(learner.toString(),
+                name -> new Workers("synod-question", QUESTIONS_AT_A_TIME_MAX)));
     }
 
     /**
@@ -147,14 +115,14 @@ public final class Appender implements AutoCloseable {
         submissions.submit(group.values(), group.keys(), group.logs(), group::tell);
     }
 
-    /** Returns the log that the client's node is in; unknown until the node has heard of one. */
+    /** See {@link Submitter#presentLog}. */
     public LogId presentLog() {
-        return node.node().memberships().logId();
+        return submitter.presentLog();
     }
 
     /** Returns after how many nanoseconds a value without an outcome counts as unknown. */
     public long deadlineNanos() {
-        return deadlineNanos;
+        return submitter.deadlineNanos();
     }
 
     /**
@@ -195,7 +163,7 @@ public final class Appender implements AutoCloseable {
     /** Waits until there is room for a value, and takes it for a value of a {@link ValueGroup}. */
     public void takeRoom(int valueBytes) throws InterruptedException {
         if (budget.isUsedUp()) {
-            node.loop().beforeWaiting();
+            submitter.beforeWaiting();
         }
         budget.take(ValueGroup.roomOf(valueBytes));
     }
@@ -284,12 +252,12 @@ public final class Appender implements AutoCloseable {
         if (callbacks.isThisThread()) {
             submitPutOff();
         }
-        node.loop().beforeWaiting();
+        submitter.beforeWaiting();
     }
 
     /** Runs a callback of the application. */
     public void callBack(Runnable task) {
-        callbacks.execute(task, node.loop()::runOrWake);
+        callbacks.execute(task, submitter::runOrWake);
     }
 
     private LongAdder counterOf(ValueOutcome outcome) {
@@ -301,19 +269,13 @@ public final class Appender implements AutoCloseable {
         };
     }
 
-    /** Returns the client role, which only the loop's thread may use. */
-    public Client client() {
-        return client;
-    }
-
-    /** Returns the client node, through which the log can be read too. */
-    public ClientNode node() {
-        return node;
+    public Submitter submitter() {
+        return submitter;
     }
 
     /** Returns whether the cluster has ever opened a session for this appender, and so was reached. */
     public boolean hasOpenedSession() {
-        return hasOpenedSession;
+        return submitter.hasOpenedSession();
     }
 
     /** Returns how many values are in the log. */
@@ -340,8 +302,7 @@ public final class Appender implements AutoCloseable {
     public void close() {
         closed = true;
         submit(new ValueGroup());
-        node.loop().beforeWaiting();
-        node.close();
+        submitter.close();
         budget.close();
         questions.values().forEach(Workers::endThreads);
     }

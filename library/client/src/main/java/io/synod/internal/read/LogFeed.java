@@ -88,6 +88,7 @@ public final class LogFeed implements AutoCloseable {
     private final Failover<LearnerCalls> failover;
     private final String start;
     private @Nullable SessionId onlySession;
+    private @Nullable String object;
     private List<String> streams = List.of();
     private LogId log;
     /** The feed reads on at this instance and index. The instance is 0 until something was read. */
@@ -132,6 +133,13 @@ public final class LogFeed implements AutoCloseable {
     /** Makes a feed of a log, which may be unknown, that begins where {@code from} says. That may also be a time. */
     public static LogFeed inLog(Learners learners, LogId log, String from) {
         return new LogFeed(learners, log, from);
+    }
+
+    /** Makes a feed for a reader of one object. Learners that can filter by object send it no other values. */
+    public static LogFeed ofObject(Learners learners, String object, LogId log, long instance) {
+        LogFeed feed = new LogFeed(learners, log, instance + ":0");
+        feed.object = object;
+        return feed;
     }
 
     /** {@linkplain Failover#prefer Prefers} a learner of the client's log. Call it before the first read. */
@@ -233,6 +241,10 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
+    LearnerCalls.@Nullable Subscription subscription() {
+        return connection;
+    }
+
     boolean isConnected() {
         return connection != null;
     }
@@ -267,7 +279,9 @@ public final class LogFeed implements AutoCloseable {
         List<LearnerCalls> all = learners.all();
         hasOthers = all.size() > 1;
         List<HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription>> outcomes = learners.subscriptions()
-                .first(failover.candidates(all), one -> one.subscribe(query), LearnerCalls.Subscription::close);
+                .first(failover.candidates(all),
+                        one -> object == null ? one.subscribe(query) : one.subscribeTo(object, query),
+                        LearnerCalls.Subscription::close);
         if (outcomes.getLast() instanceof HedgedCalls.Answered(LearnerCalls answering, var made)) {
             failover.turnTo(answering, all);
             learner = answering;

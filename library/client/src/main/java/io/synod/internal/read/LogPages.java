@@ -150,6 +150,10 @@ public final class LogPages {
 
     /** Returns where a learner's log ends once it has all that was delivered anywhere before the call. */
     static LogEnd presentEndAt(LearnerCalls learner) throws IOException, InterruptedException {
+        LogEnd told = learner.presentEnd();
+        if (told != null) {
+            return told;
+        }
         Page page = pageAt(learner, Map.of("from", "latest", "limit", "1"), Demand.NOTHING);
         return new LogEnd(page.log, page.last);
     }

@@ -1,26 +1,14 @@
 package io.synod.internal.read;
 
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.local.LocalLog;
-import io.synod.internal.read.local.LocalReader;
 import io.synod.protocol.LogId;
-import io.synod.protocol.LogPosition;
-import java.nio.ByteBuffer;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log for the copy of an object. It catches up at a learner, where a read waits. Then it reads from this
- * process's own client node, where it gets only the object's values and never waits. One thread at a time reads.
+ * Reads the log for the copy of an object. A feed first catches up at a learner, where a read waits. Once the object's
+ * values come into this process by themselves, they are <i>local</i>, and no read waits. One thread at a time reads.
  */
-public final class ObjectFeed implements AutoCloseable {
-
-    private static final int PARTS_A_READ = 256;
-    private static final long JOIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long JOIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
+public abstract sealed class ObjectFeed implements AutoCloseable permits LocalObjectFeed, PushedObjectFeed {
 
     /** Takes what is read, on the reading thread or on the client's loop. */
     public interface Consumer extends LogFeed.Consumer {
@@ -29,29 +17,13 @@ public final class ObjectFeed implements AutoCloseable {
         void passedOver(long bytes);
     }
 
-    private final LogFeed feed;
-    private final @Nullable LocalLog local;
-    private final String object;
-    private volatile @Nullable LocalReader reader;
-    private volatile boolean closed;
-    private long joinNanos = System.nanoTime();
-    private long joinWaitNanos = JOIN_NANOS_MIN;
+    static final int PARTS_A_READ = 256;
 
-    /** While a reader has yet to begin, a wait at the learner ends after this time. */
-    private long lookNanos;
+    final LogFeed feed;
 
-    /** The {@linkplain LocalLog#run run} of the local log at which this feed's last reader was given up. */
-    private long leftRun;
-
-    /**
-     * Makes a feed that begins at an instance of a log. It connects at the first read.
-     *
-     * @param local the log of this process's client node; null to read from learners only
-     */
-    public ObjectFeed(Learners learners, @Nullable LocalLog local, String object, LogId log, long instance) {
-        this.feed = LogFeed.inLog(learners, log, instance + ":0");
-        this.local = local;
-        this.object = object;
+    /** Makes a feed that begins at an instance of a log. It connects at the first read. */
+    ObjectFeed(Learners learners, String object, LogId log, long instance) {
+        this.feed = LogFeed.ofObject(learners, object, log, instance);
     }
 
     /** See {@link LogFeed#prefer}. */
@@ -69,46 +41,14 @@ public final class ObjectFeed implements AutoCloseable {
         return feed.isLacking();
     }
 
-    /** Returns whether the local log has what follows. A feed that has caught up asks to join that log. */
-    public boolean isLocal() {
-        LocalReader joined = reader;
-        if (local == null) {
-            return false;
-        }
-        if (joined == null) {
-            joinIfDue(local);
-            return false;
-        }
-        boolean hasNext = joined.has(next().instance());
-        if (hasNext && joined.log().equals(feed.log())) {
-            return true;
-        }
-        // Only a learner knows whether the position is good in another log.
-        if (hasNext || joined.isEnded()) {
-            leave(local, joined);
-        }
-        return false;
+    /** Returns whether the feed has a subscription at a learner. */
+    public boolean isConnected() {
+        return feed.isConnected();
     }
 
-    private LogPosition next() {
-        return Objects.requireNonNull(feed.next());
-    }
-
-    private void joinIfDue(LocalLog from) {
-        // After an outage, the copy that brings the local log back spares all others their waits.
-        boolean isBack = from.run() != 0 && from.run() != leftRun;
-        if (feed.isCurrent() && !closed && (isBack || System.nanoTime() - joinNanos >= 0)) {
-            reader = from.join(object);
-            joinNanos = System.nanoTime() + joinWaitNanos;
-            joinWaitNanos = Math.min(JOIN_NANOS_MAX, 2 * joinWaitNanos);
-            lookNanos = LOOK_NANOS_MIN;
-        }
-    }
-
-    private void leave(LocalLog from, LocalReader joined) {
-        leftRun = from.run();
-        from.leave(joined);
-        reader = null;
+    /** Ends the subscription. The next read opens another. */
+    public void disconnect() {
+        feed.disconnect();
     }
 
     /**
@@ -117,92 +57,31 @@ public final class ObjectFeed implements AutoCloseable {
      * @param nanos how long to wait at most
      */
     public void readAtLearner(long nanos, Consumer consumer, BooleanSupplier isBehind) throws InterruptedException {
-        long waitNanos = reader == null ? nanos : Math.min(nanos, lookNanos);
-        lookNanos = 2 * waitNanos;
-        feed.read(waitNanos, consumer);
+        feed.read(nanos, consumer);
         feed.leaveIfStalled(isBehind);
     }
 
-    /** Returns whether the feed has a connection to a learner. */
-    public boolean isConnected() {
-        return feed.isConnected();
-    }
+    /** Returns whether the following values are local. */
+    public abstract boolean isLocal();
 
-    /** Closes the connection to the learner. The next read opens another. */
-    public void disconnect() {
-        feed.disconnect();
-    }
-
-    /** Gives the consumer some of what the local log has now. {@link #isLocal} must have returned true just before. */
-    public void readLocal(Consumer consumer) {
-        LocalReader joined = Objects.requireNonNull(reader);
-        feed.continueElsewhere(next());
-        for (int left = PARTS_A_READ; left > 0; left--) {
-            LocalReader.Part part = joined.poll();
-            if (part == null) {
-                return;
-            }
-            if (part.isEnd()) {
-                leave(Objects.requireNonNull(local), joined);
-                return;
-            }
-            give(part, consumer);
-        }
-    }
-
-    private void give(LocalReader.Part part, Consumer consumer) {
-        LogPosition from = next();
-        if (part.instance() < from.instance()) {
-            return;
-        }
-        consumer.stamp(part.stamp());
-        long given = 0;
-        for (LocalReader.Value value : part.values()) {
-            if (part.instance() > from.instance() || value.index() >= from.index()) {
-                consumer.value(part.instance(), value.index(), ByteBuffer.wrap(value.bytes()));
-            }
-            given += value.bytes().length;
-        }
-        consumer.passedOver(part.logBytes() - given);
-        feed.continueElsewhere(new LogPosition(part.instance() + 1, 0));
-        joinWaitNanos = JOIN_NANOS_MIN;
-        consumer.complete(part.instance() + 1);
-    }
+    /** Gives the consumer some of the local values. {@link #isLocal} must have returned true just before. */
+    public abstract void readLocal(Consumer consumer) throws InterruptedException;
 
     /**
-     * Lets the feed rest until {@link #reclaim}, if it has read all that the local log has. Meanwhile the client's loop
-     * may give the consumer what comes next.
+     * Lets the feed rest until {@link #reclaim}, if it has read all local values. Meanwhile the client's loop may give
+     * the consumer what comes next.
      *
      * @param wake runs when the reader must go on. It may run several times, and must not wait
      * @return whether the feed rests
      */
-    public boolean rest(Consumer consumer, Runnable wake) {
-        LocalReader joined = reader;
-        return joined != null && joined.rest(part -> {
-            if (closed || part.isEnd()) {
-                return false;
-            }
-            give(part, consumer);
-            return true;
-        }, wake);
-    }
+    public abstract boolean rest(Consumer consumer, Runnable wake);
 
     /** Ends a rest, if there is one, and throws what the consumer has thrown meanwhile. */
-    public void reclaim() {
-        LocalReader joined = reader;
-        if (joined != null) {
-            joined.reclaim();
-        }
-    }
+    public void reclaim() {}
 
     /** Makes a waiting read return soon. Any thread may call it. */
     @Override
     public void close() {
-        closed = true;
         feed.close();
-        LocalReader joined = reader;
-        if (local != null && joined != null) {
-            local.leave(joined);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.append.Appender;
+import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.ObjectFeed;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.local.LocalLog;
 import io.synod.internal.replicate.admin.ObjectAdmin;
 import io.synod.internal.replicate.notice.Notice;
 import io.synod.internal.replicate.notice.Notices;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Copies {
 
     private final Appender appender;
-    private final LocalLog local;
+    private final LogAccess access;
     private final Learners learners;
     private final Path scratch;
     private final CopyThreads threads;
@@ -35,15 +35,14 @@ public final class Copies {
     /**
      * Starts no thread yet.
      *
-     * @param local the log of the appender's node
      * @param scratch the directory for the temporary files of large snapshots
      */
-    public Copies(Appender appender, LocalLog local, Learners learners, Path scratch) {
+    public Copies(Appender appender, LogAccess access, Learners learners, Path scratch) {
         this.appender = appender;
-        this.local = local;
+        this.access = access;
         this.learners = learners;
         this.scratch = scratch;
-        this.threads = new CopyThreads(local::tick);
+        this.threads = new CopyThreads(access::tick);
     }
 
     /**
@@ -109,17 +108,17 @@ public final class Copies {
 
         @Override
         public CompletableFuture<ReadIndex> askPoint(String object) {
-            return local.askPointFor(object);
+            return access.askPointFor(object);
         }
 
         @Override
         public @Nullable ReadIndex newestPoint() {
-            return local.readIndexes().newest();
+            return access.newest();
         }
 
         @Override
         public ObjectFeed feed(String object, LogId log, long instance) {
-            return new ObjectFeed(learners, local, object, log, instance);
+            return access.feed(object, log, instance);
         }
 
         @Override

@@ -50,6 +50,9 @@ final class CopyLoop implements ObjectFeed.Consumer {
     private @Nullable LoadStep step;
     private long stamp;
 
+    /** The instance of the last value, until the copy is told that this instance is complete; otherwise 0. */
+    private long unfinished;
+
     /** Is true if the copy was given anything since it last waited for a turn at a learner. */
     private boolean hasRead;
 
@@ -195,7 +198,7 @@ final class CopyLoop implements ObjectFeed.Consumer {
         return null;
     }
 
-    private @Nullable Next readLocal(ObjectFeed open) {
+    private @Nullable Next readLocal(ObjectFeed open) throws InterruptedException {
         open.readLocal(this);
         step = runner.ask(copy -> copy.onRead(open.isLacking()));
         return step instanceof LoadStep.Read && open.rest(this, resume) ? Next.REST : null;
@@ -240,6 +243,7 @@ final class CopyLoop implements ObjectFeed.Consumer {
     private LoadStep open(LoadStep.Open opening) throws InterruptedException {
         ObjectFeed opened = host.feed(name, opening.log(), opening.instance());
         feed = opened;
+        unfinished = 0;
         awaitPresent(opening.presentNanos());
         opened.prefer(host.presentLog());
         return runner.ask(CopyMachine::onOpened);
@@ -267,6 +271,8 @@ final class CopyLoop implements ObjectFeed.Consumer {
 
     @Override
     public void value(long instance, int index, ByteBuffer value) {
+        finishBefore(instance);
+        unfinished = instance;
         LogId log = Objects.requireNonNull(feed).log();
         hasRead = true;
         runner.tell(copy -> copy.onValue(log, instance, index, stamp, value));
@@ -277,8 +283,17 @@ final class CopyLoop implements ObjectFeed.Consumer {
         runner.tell(copy -> copy.onPassedOver(bytes));
     }
 
+    /** Copies compare themselves at the end of a check's own instance, so a feed that leaps must not pass that end. */
+    private void finishBefore(long instance) {
+        if (unfinished != 0 && unfinished < instance) {
+            complete(unfinished + 1);
+        }
+    }
+
     @Override
     public void complete(long next) {
+        finishBefore(next - 1);
+        unfinished = unfinished < next ? 0 : unfinished;
         LogId log = Objects.requireNonNull(feed).log();
         hasRead = true;
         runner.tell(copy -> copy.onComplete(log, next));

@@ -201,7 +201,8 @@ final class CopyRunner {
             case CopyEffect.Wake unused -> wake();
             case CopyEffect.Submit(Notice notice) -> {
                 var unused = host.submit(name, caller, notice, calls.progress().log())
-                        .whenComplete((place, lost) -> tell(copy -> copy.onSubmitted(notice, place)));
+                        .whenComplete((place, lost) -> tell(lost instanceof Failure.Denied denied
+                                ? copy -> copy.onDenied(denied) : copy -> copy.onSubmitted(notice, place)));
             }
             case CopyEffect.SkipEvents(String why) -> missed(why);
             case CopyEffect.AskPresent unused -> askPresent();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Command;
 import io.synod.MachineRig;
+import io.synod.internal.read.LocalObjectFeed;
 import io.synod.internal.read.ObjectFeed;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
@@ -220,7 +221,7 @@ class CopyRunnerTests {
 
         @Override
         public ObjectFeed feed(String object, LogId log, long instance) {
-            return new ObjectFeed(learners, null, object, log, instance);
+            return new LocalObjectFeed(learners, null, object, log, instance);
         }
 
         @Override

@@ -4,13 +4,18 @@ import static io.synod.cluster.property.PaxosProperties.ACCEPTOR_FREE_BYTES_MIN;
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 
 import io.synod.Synod;
+import io.synod.cluster.http.ConnectionString;
 import io.synod.embedded.internal.http.InProcessPorts;
+import io.synod.internal.attach.Attachment;
+import io.synod.internal.remote.RemoteConnection;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.transport.InProcessHost;
 import io.synod.udp.address.IpLiterals;
+import io.synod.udp.address.PeerAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +35,9 @@ public final class InProcessReplicas implements AutoCloseable {
 
     /** A killed member is on a side of its own while it stops, so that nobody hears its goodbye. */
     private static final int NOWHERE = -1;
+
+    /** With this system property, clients connect by URL. The library's own tests run both ways. */
+    private static final String BY_URL = "synod.testing.by-url";
 
     /** A member, and where it and the clients beside it are. */
     private static final class Place {
@@ -88,6 +96,13 @@ public final class InProcessReplicas implements AutoCloseable {
 
     private Synod connect(InProcessHost host, int member) {
         NodeDescription description = place(member).description;
+        if (Boolean.getBoolean(BY_URL)) {
+            List<PeerAddress> hosts = IntStream.range(member, member + places.size()).mapToObj(id -> new PeerAddress(
+                    "127.0.0.1", NodeType.REPLICA.udpPort(id % places.size()) + NodeType.HTTP_ABOVE_UDP)).toList();
+            return Replicas.synodOn(Attachment.to(new RemoteConnection(new ConnectionString(false, null, hosts, null),
+                    null, Duration.ofNanos(Replicas.clientSettings(description).deadlineNanos()),
+                    ports.dialerAt(host))), null);
+        }
         return Replicas.libraryOn(description, Replicas.clientSettings(description), Placement.inProcess(host),
                 () -> serving(host, member), null, () -> {});
     }

@@ -86,7 +86,7 @@ public final class Replicas {
      */
     static Synod libraryOn(NodeDescription description, ClientSettings client, Placement placement,
             Supplier<@Nullable EmbeddedReplica> replica, @Nullable Member member, Runnable end) {
-        return synodOn(new Attachment(() -> client, role -> placement.newClient(description, role),
+        return synodOn(Attachment.ofNodes(() -> client, role -> placement.newClient(description, role),
                 new Learners(List.of(new InProcessLearner("the learner of this process", replica))),
                 scratchOf(description), end), member);
     }
@@ -111,7 +111,7 @@ public final class Replicas {
         }
     }
 
-    private static Synod synodOn(Attachment attachment, @Nullable Member member) {
+    static Synod synodOn(Attachment attachment, @Nullable Member member) {
         try {
             return (Synod) MethodHandles.privateLookupIn(Synod.class, MethodHandles.lookup())
                     .findConstructor(Synod.class, MethodType.methodType(void.class, Attachment.class, Member.class))

@@ -16,10 +16,12 @@ import io.synod.learner.output.SessionNeedsRenewal;
 import io.synod.learner.output.SessionOpened;
 import io.synod.learner.output.TrimOutcome;
 import io.synod.learner.output.ValuesBuffered;
+import io.synod.learner.relay.RelayOutput;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
 import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.ReadIndexes;
+import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.call.TrimRequests;
 import io.synod.node.learner.log.DeliveredLog;
@@ -50,6 +52,7 @@ final class LearnerOutputs implements OutputSink {
     private final ErasureCalls erasures;
     private final KeptErasures record;
     private final ReadIndexes reads;
+    private final Relays relays;
     private final CatchUpClient catchUp;
     private final @Nullable CheckpointFetcher fetcher;
 
@@ -60,7 +63,7 @@ final class LearnerOutputs implements OutputSink {
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
             ErasureCalls erasures, KeptErasures record, RetentionCalls retention,
-            ReadIndexes reads, CatchUpClient catchUp, @Nullable CheckpointFetcher fetcher, Logger log) {
+            ReadIndexes reads, Relays relays, CatchUpClient catchUp, @Nullable CheckpointFetcher fetcher, Logger log) {
         this.log = log;
         this.learner = learner;
         this.delivered = delivered;
@@ -70,6 +73,7 @@ final class LearnerOutputs implements OutputSink {
         this.record = record;
         this.retention = retention;
         this.reads = reads;
+        this.relays = relays;
         this.catchUp = catchUp;
         this.fetcher = fetcher;
     }
@@ -78,6 +82,8 @@ final class LearnerOutputs implements OutputSink {
     public void accept(Output output) {
         if (output instanceof LearnerOutput learnerOutput) {
             accept(learnerOutput);
+        } else if (output instanceof RelayOutput relayed) {
+            relays.onOutput(relayed);
         }
     }
 

@@ -17,6 +17,7 @@ import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.LogStates;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.ReadIndexes;
+import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.call.TrimRequests;
 import io.synod.node.learner.call.Trims;
@@ -76,6 +77,7 @@ public final class LearnerPart implements RolePart {
     private final ObjectKeeper objects;
     private final OriginKeeper origins;
     private final ReadIndexes readIndexes;
+    private final Relays relays;
     private final StreamIndex index;
     private final Consumers consumers;
     private final LogSummaries summaries;
@@ -122,6 +124,7 @@ public final class LearnerPart implements RolePart {
         this.objects = new ObjectKeeper(platform.machines().objectKeeping(), log, store, checkpoints, fetcher,
                 configuration.tailBytesMax(), scheduler);
         this.readIndexes = new ReadIndexes(role, loop, log, scheduler);
+        this.relays = new Relays(role.relay(), loop, scheduler);
         this.index = new StreamIndex(log,
                 configuration.isDurable() ? configuration.directory().resolve(StreamIndex.DIRECTORY) : null,
                 platform.indexEngine(), scheduler);
@@ -161,7 +164,7 @@ public final class LearnerPart implements RolePart {
         this.catchUp = new CatchUpClient(role, loop, peers, configuration.isDurable());
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
-                readIndexes, catchUp, fetcher, host.statusLog());
+                readIndexes, relays, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums());
     }
 
@@ -313,6 +316,10 @@ public final class LearnerPart implements RolePart {
 
     public ReadIndexes readIndexes() {
         return readIndexes;
+    }
+
+    public Relays relays() {
+        return relays;
     }
 
     public Trims trims() {

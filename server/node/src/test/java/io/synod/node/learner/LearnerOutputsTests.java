@@ -8,6 +8,7 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.logging.Logger;
 import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.ReadIndexes;
+import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.call.TrimRequests;
 import io.synod.node.learner.log.DeliveredLog;
@@ -31,7 +32,7 @@ class LearnerOutputsTests {
         log.nameLog(FORMER);
         LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
                 mock(TrimRequests.class), mock(ErasureCalls.class), mock(KeptErasures.class),
-                mock(RetentionCalls.class), mock(ReadIndexes.class),
+                mock(RetentionCalls.class), mock(ReadIndexes.class), mock(Relays.class),
                 mock(CatchUpClient.class), null, mock(Logger.class));
 
         outputs.accept(new ReadIndex(1, RESTORED, 18));

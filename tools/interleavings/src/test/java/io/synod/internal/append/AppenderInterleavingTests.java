@@ -103,13 +103,14 @@ class AppenderInterleavingTests {
     private static Steps againstClose(Call call) {
         return () -> {
             Callbacks callbacks = shared(new Callbacks());
-            Appender appender = Appender.start(StillClientNodes::of, Loops.clientSettings(), List::of, callbacks, true);
+            NodeSubmitter submitter = new NodeSubmitter(StillClientNodes::of, Loops.clientSettings());
+            Appender appender = new Appender(submitter, List::of, callbacks, true);
             Callback told = shared(new Callback());
             together(() -> call.make(appender, told), () -> {
                 closeWithoutWaiting(appender);
                 closeWithoutWaiting(callbacks);
             });
-            Loops.awaitEnd(appender.node().loop());
+            Loops.awaitEnd(submitter.node().loop());
             awaitThreads(callbacks, "thread");
             told.requireRuns(1);
             require(appender.bytesUnderWay() == 0, "the value's room is given back");

@@ -14,14 +14,15 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's end of a WebSocket that only reads binary messages (RFC 6455), without extensions. The JDK's client
+ * The client's end of a WebSocket that carries only binary messages (RFC 6455), without extensions. The JDK's client
  * would not do: it completes each handshake in the common pool, which an application may have occupied. This class has
  * no thread. The reader's own thread reads the socket, so what a slow reader has not taken waits in the network.
  */
-final class ClientWebSocket implements FrameSource {
+public final class ClientWebSocket implements FrameSource {
 
     private static final int FINAL = 0x80;
     private static final int MASKED = 0x80;
@@ -62,6 +63,8 @@ final class ClientWebSocket implements FrameSource {
     private boolean hasNewLife;
     private boolean hasNewPart;
     private volatile boolean hasFailedToSend;
+    private final ReentrantLock sending = new ReentrantLock();
+    private ByteBuffer outgoing = ByteBuffer.allocate(0);
     private final AtomicBoolean isCloseSent = new AtomicBoolean();
     private volatile @Nullable Disconnection end;
 
@@ -222,25 +225,66 @@ final class ClientWebSocket implements FrameSource {
         send(CLOSE, ByteBuffer.allocate(Short.BYTES).putShort((short) code).array());
     }
 
-    /** A reader sends only a few small frames, so the socket always has room for one more. */
+    /**
+     * Sends a control frame, unless a message is being sent, which may take long. A reader sends only a few small
+     * frames, so its socket always has room for one more.
+     */
     private void send(int opcode, byte[] payload) {
-        if (opcode == CLOSE ? isCloseSent.getAndSet(true) : isCloseSent.get()) {
+        if ((opcode == CLOSE ? isCloseSent.getAndSet(true) : isCloseSent.get()) || !sending.tryLock()) {
             return;
         }
-        byte[] mask = new byte[MASK_BYTES];
-        // A mask keeps scripts from choosing the bytes on the wire. No application chooses these payloads.
-        ThreadLocalRandom.current().nextBytes(mask);
-        ByteBuffer frame = ByteBuffer.allocate(2 + MASK_BYTES + payload.length).put((byte) (FINAL | opcode))
-                .put((byte) (MASKED | payload.length)).put(mask);
-        for (int i = 0; i < payload.length; i++) {
-            frame.put((byte) (payload[i] ^ mask[i % MASK_BYTES]));
-        }
         try {
-            out.write(frame.array());
+            // A mask keeps scripts from choosing the bytes on the wire. No application chooses these payloads.
+            write(opcode, ByteBuffer.wrap(payload), ThreadLocalRandom.current().nextInt());
         } catch (IOException e) {
             // What has arrived is still read, and may include the reason why the learner has closed.
             hasFailedToSend = true;
+        } finally {
+            sending.unlock();
         }
+    }
+
+    /**
+     * Sends a binary message, and waits while the other end does not read. Another thread may receive meanwhile.
+     *
+     * @param mask a number that nobody can predict
+     */
+    public void sendBinary(ByteBuffer payload, int mask) throws IOException {
+        sending.lock();
+        try {
+            write(BINARY, payload, mask);
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    private void write(int opcode, ByteBuffer payload, int mask) throws IOException {
+        int length = payload.remaining();
+        int frameBytes = 2 + Long.BYTES + MASK_BYTES + length;
+        outgoing = outgoing.capacity() < frameBytes ? ByteBuffer.allocate(frameBytes) : outgoing.clear();
+        ByteBuffer frame = outgoing.put((byte) (FINAL | opcode));
+        if (length <= SHORT_BYTES_MAX) {
+            frame.put((byte) (MASKED | length));
+        } else if (length <= Character.MAX_VALUE) {
+            frame.put((byte) (MASKED | LENGTH_IN_2_BYTES)).putShort((short) length);
+        } else {
+            frame.put((byte) (MASKED | LENGTH_IN_8_BYTES)).putLong(length);
+        }
+        frame.putInt(mask);
+        long wide = (long) mask << Integer.SIZE | Integer.toUnsignedLong(mask);
+        while (payload.remaining() >= Long.BYTES) {
+            frame.putLong(payload.getLong() ^ wide);
+        }
+        while (payload.hasRemaining()) {
+            wide = Long.rotateLeft(wide, Byte.SIZE);
+            frame.put((byte) (payload.get() ^ wide));
+        }
+        out.write(frame.array(), 0, frame.position());
+    }
+
+    /** Breaks the connection off without a word, which ends the waits of all threads. */
+    public void abort(String why) {
+        end(new Disconnection(Disconnection.BROKEN, why));
     }
 
     @Override

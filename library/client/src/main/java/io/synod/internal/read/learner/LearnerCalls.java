@@ -37,6 +37,16 @@ public interface LearnerCalls extends SnapshotCalls {
         void close();
     }
 
+    /** A subscription whose frames come into this process while no thread waits for them. */
+    interface Pushed extends Subscription {
+
+        /** Has code run, on any thread, whenever there is more to take. Returns false if there is something now. */
+        boolean rest(Runnable wake);
+
+        /** Asks the learner to tell its progress at once. Any thread may call it. */
+        void prompt();
+    }
+
     /** The learner refuses a subscription or a page, or is not there. */
     final class NotOpenedException extends IOException {
 
@@ -74,6 +84,12 @@ public interface LearnerCalls extends SnapshotCalls {
      */
     Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException;
 
+    /** Subscribes for a reader that wants only the values of one object, and passes over any others. */
+    default Subscription subscribeTo(String object, Map<String, String> query)
+            throws IOException, InterruptedException {
+        return subscribe(query);
+    }
+
     /**
      * Returns the log's id and the last delivered instance, 64 bits each, and then the log's state at that instance.
      */
@@ -110,6 +126,11 @@ public interface LearnerCalls extends SnapshotCalls {
 
     /** Returns where the learner's own log ends. The learner asks nobody for that. */
     LogEnd end() throws IOException;
+
+    /** Returns the end of all that was delivered anywhere before the call; null if only a page of the log tells it. */
+    default @Nullable LogEnd presentEnd() throws IOException {
+        return null;
+    }
 
     /** Returns what asks the learner about appends. */
     StreamCalls streams() throws IOException;

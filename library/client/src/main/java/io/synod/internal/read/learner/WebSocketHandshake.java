@@ -27,7 +27,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a {@link ClientWebSocket} on the calling thread (RFC 6455, 4.1). */
-final class WebSocketHandshake {
+public final class WebSocketHandshake {
 
     private static final int SILENT_MILLIS_MAX = 5_000;
     private static final int SWITCHING_PROTOCOLS = 101;
@@ -39,6 +39,32 @@ final class WebSocketHandshake {
 
     /** The beginning of an answer. The names of its headers are in lower case. */
     private record Head(int status, Map<String, String> headers) {}
+
+    /** Makes the connections that carry WebSockets. */
+    @FunctionalInterface
+    public interface Dialer {
+
+        /** Connects by TCP, through the JVM's HTTP proxy if that applies to the learner. */
+        Dialer TCP = WebSocketHandshake::dial;
+
+        /** @param scheme {@code http} or {@code https} */
+        Socket connect(PeerAddress learner, String scheme, int timeoutMillis) throws IOException;
+    }
+
+    /**
+     * What a handshake asks for.
+     *
+     * @param authorization the value of that header; null for none
+     * @param silentMillisMax the longest wait for each step
+     */
+    public record Request(String target, List<String> protocols, @Nullable String authorization, int silentMillisMax) {
+
+        /** The header has the token. */
+        @Override
+        public String toString() {
+            return target;
+        }
+    }
 
     private WebSocketHandshake() {}
 
@@ -52,14 +78,24 @@ final class WebSocketHandshake {
      */
     static ClientWebSocket open(ServiceCalls calls, PeerAddress learner, String target, List<String> protocols)
             throws IOException, InterruptedException {
-        String authorization = calls.authorization();
+        return open(Dialer.TCP, calls, learner,
+                new Request(target, protocols, calls.authorization(), SILENT_MILLIS_MAX));
+    }
+
+    /**
+     * Connects to a learner.
+     *
+     * @param security says whether and how TLS is used
+     * @throws LearnerCalls.NotOpenedException if the learner refuses, cannot be reached, or is silent
+     */
+    public static ClientWebSocket open(Dialer dialer, ServiceCalls security, PeerAddress learner, Request request)
+            throws LearnerCalls.NotOpenedException, InterruptedException {
         Socket line = null;
         try {
-            // Unlike a plain socket, the socket of a channel stops waiting when its thread is interrupted.
-            line = SocketChannel.open().socket();
-            connect(line, learner, proxyFor(URI.create(calls.scheme() + "://" + learner)));
-            Socket socket = calls.secure(line, learner);
-            upgrade(socket, learner, target, protocols, authorization);
+            line = dialer.connect(learner, security.scheme(), request.silentMillisMax);
+            line.setSoTimeout(request.silentMillisMax);
+            Socket socket = security.secure(line, learner);
+            upgrade(socket, learner, request.target, request.protocols, request.authorization);
             ClientWebSocket opened = new ClientWebSocket(line, socket);
             line = null;
             return opened;
@@ -85,11 +121,25 @@ final class WebSocketHandshake {
                 ? (InetSocketAddress) proxies.getFirst().address() : null;
     }
 
-    private static void connect(Socket line, PeerAddress learner, @Nullable InetSocketAddress proxy)
+    private static Socket dial(PeerAddress learner, String scheme, int timeoutMillis) throws IOException {
+        // Unlike a plain socket, the socket of a channel stops waiting when its thread is interrupted.
+        Socket line = SocketChannel.open().socket();
+        try {
+            URI address = URI.create(scheme + "://" + learner);
+            // A name with an underscore is no host to a URI, and the selector of proxies would refuse it.
+            connect(line, learner, address.getHost() == null ? null : proxyFor(address), timeoutMillis);
+            return line;
+        } catch (IOException | RuntimeException e) {
+            ClientWebSocket.abort(line);
+            throw e;
+        }
+    }
+
+    private static void connect(Socket line, PeerAddress learner, @Nullable InetSocketAddress proxy, int timeoutMillis)
             throws IOException {
         line.connect(proxy == null ? new InetSocketAddress(learner.host(), learner.port())
-                : new InetSocketAddress(proxy.getHostString(), proxy.getPort()), SILENT_MILLIS_MAX);
-        line.setSoTimeout(SILENT_MILLIS_MAX);
+                : new InetSocketAddress(proxy.getHostString(), proxy.getPort()), timeoutMillis);
+        line.setSoTimeout(timeoutMillis);
         line.setTcpNoDelay(true);
         if (proxy != null) {
             int status = ask(line, "CONNECT " + learner + " HTTP/1.1\r\nHost: " + learner + "\r\n").status;

@@ -116,7 +116,7 @@ public final class ObjectAdmin {
     /** Has a running copy with newer code activate its version. */
     public Activated activate() throws InterruptedException {
         Decided request = submit(new Notice.ActivationRequest());
-        try (LogFeed feed = LogFeed.inLog(learners, request.log(), request.instance() + ":0")) {
+        try (LogFeed feed = LogFeed.ofObject(learners, name, request.log(), request.instance())) {
             return new ActivationWatch(name, operator).await(feed);
         }
     }

@@ -145,7 +145,8 @@ public final class CopyMachine {
     /** Stops the copy for good, and fails all calls. */
     public LoadStep stop(RuntimeException why) {
         parts.status().stop(why);
-        Failure stopped = new Failure(String.valueOf(parts.status().whyStopped()), why);
+        String text = String.valueOf(parts.status().whyStopped());
+        Failure stopped = why instanceof Failure.Denied ? new Failure.Denied(text) : new Failure(text, why);
         Failure unknown = new Failure.OutcomeUnknown("the copy of '" + parts.name()
                 + "' here stopped before it saw the command's outcome: " + why.getMessage());
         parts.emit(new CopyEffect.Stopped(stopped));
@@ -245,6 +246,11 @@ public final class CopyMachine {
         if (instance == 0 && notice instanceof Notice.Report report) {
             parts.agreement().reported(report.instance(), parts.nowNanos());
         }
+    }
+
+    /** Says that the cluster takes no notices from this process. The other copies could not count on this copy. */
+    public void onDenied(Failure.Denied why) {
+        watch.stopFor(why);
     }
 
     /** Takes the answer to {@link CopyEffect.AskNewestSnapshot}; null if learners keep no snapshots. */

@@ -4,8 +4,10 @@ import io.synod.cluster.property.ConfigurationException;
 import io.synod.logging.Logger;
 import io.synod.node.ServerNode;
 import io.synod.node.api.Api;
+import io.synod.node.api.ConnectionApi;
 import io.synod.node.api.HealthProbes;
 import io.synod.node.api.ReadApi;
+import io.synod.node.connection.Connections;
 import io.synod.node.http.Binding;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.CallTable;
@@ -61,6 +63,8 @@ public final class HttpPort implements AutoCloseable {
     private final ServerSocket listener;
     private final @Nullable SSLContext tls;
     private final Map<Connection, Thread> connections = new ConcurrentHashMap<>();
+    private final Workers channels = new Workers("synod-channel", Integer.MAX_VALUE);
+    private volatile @Nullable Connections applications;
     private final PeriodicTask accepting = new PeriodicTask("synod-http");
     private final PeriodicTask watching = new PeriodicTask("synod-http-watch");
 
@@ -99,7 +103,7 @@ public final class HttpPort implements AutoCloseable {
             @Override
             public synchronized CallServer get() {
                 if (made == null) {
-                    made = newServer(table.get(), node, subscribers);
+                    made = newServer(table.get(), node, subscribers, new Connections(node, this, channels));
                 }
                 return made;
             }
@@ -108,10 +112,12 @@ public final class HttpPort implements AutoCloseable {
         watching.start(() -> connections.keySet().forEach(Connection::closeIfOverdue), BETWEEN_LOOKS, BETWEEN_LOOKS);
     }
 
-    private CallServer newServer(CallTable table, ServerNode node, Subscribers subscribers) {
+    private CallServer newServer(CallTable table, ServerNode node, Subscribers subscribers, Connections byUrl) {
+        applications = byUrl;
         List<Binding> own = new ArrayList<>(HealthProbes.of(node));
         own.add(new Binding(ReadApi.WEB_SOCKET,
                 request -> ServerWebSocket.serve(request, subscribers, node.learner().log(), silenceNanosMax)));
+        own.add(new Binding(ConnectionApi.WEB_SOCKET, request -> ServerWebSocket.serve(request, byUrl)));
         ServedNode served = new ServedNode(node, new NodeReport(node, List::of), guard.tickets(), subscribers);
         return new CallServer(table, guard, table.bind(served, own).stream()
                 .filter(binding -> binding.call().whyNotEmbedded() == null).toList());
@@ -177,5 +183,10 @@ public final class HttpPort implements AutoCloseable {
             thread.interrupt();
         });
         Workers.awaitEndOfAll(connections.values());
+        Connections byUrl = applications;
+        if (byUrl != null) {
+            byUrl.close();
+        }
+        channels.endThreads();
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.embedded.internal.http;
 
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.internal.read.learner.WebSocketHandshake;
 import io.synod.runtime.transport.InProcessHost;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -84,13 +85,20 @@ public final class InProcessPorts {
 
     /** Returns what carries the calls that a host makes. */
     public ServiceCalls.Connector connectorAt(InProcessHost host) {
-        return url -> new InProcessCall(url, () -> {
-            Listener listener = listeners.get(url.getPort());
-            if (listener == null) {
-                throw refused(url.getPort());
-            }
-            return listener.connect(host);
-        });
+        return url -> new InProcessCall(url, () -> connect(host, url.getPort()));
+    }
+
+    /** Returns what carries the connection of an application at a host. */
+    public WebSocketHandshake.Dialer dialerAt(InProcessHost host) {
+        return (learner, scheme, timeoutMillis) -> connect(host, learner.port());
+    }
+
+    private InProcessSocket connect(InProcessHost host, int port) throws ConnectException {
+        Listener listener = listeners.get(port);
+        if (listener == null) {
+            throw refused(port);
+        }
+        return listener.connect(host);
     }
 
     private static ConnectException refused(int port) {

@@ -1,6 +1,9 @@
 package io.synod.embedded.internal.http;
 
+import io.synod.connection.Multiplexer;
 import io.synod.node.access.TokenWatch;
+import io.synod.node.connection.ApplicationConnection;
+import io.synod.node.connection.Connections;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
@@ -21,19 +24,20 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's end of {@code /ws/values} (RFC 6455), without extensions. It sends frames of any kind, and takes only
- * control frames, since a subscriber has nothing to say. The connection's thread reads, and the subscriber's thread
- * writes.
+ * The server's end of a WebSocket (RFC 6455), without extensions. From a subscriber it takes only control frames, and
+ * from an application's connection binary messages too. The connection's thread reads, and another thread writes.
  */
 final class ServerWebSocket implements SubscriberSocket {
 
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final int FINAL = 0x80;
     private static final int MASKED = 0x80;
+    private static final int CONTINUATION = 0;
     private static final int TEXT = 1;
     private static final int BINARY = 2;
     private static final int CLOSE = 8;
@@ -45,6 +49,7 @@ final class ServerWebSocket implements SubscriberSocket {
     private static final int MASK_BYTES = 4;
     private static final int MALFORMED = 1_002;
     private static final int NO_UTF_8 = 1_007;
+    private static final int TOO_LARGE = 1_009;
 
     private final Connection connection;
     /**
@@ -68,17 +73,10 @@ final class ServerWebSocket implements SubscriberSocket {
     static void serve(Request request, Subscribers subscribers, DeliveredLog log, long silenceNanosMax)
             throws IOException, InterruptedException {
         SocketExchange exchange = (SocketExchange) request.exchange();
-        String key = Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"));
         Subscription subscription = subscribers.admit(request.query(), exchange::setHeader);
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
                 .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
-        if (protocol != null) {
-            exchange.setHeader("Sec-WebSocket-Protocol", protocol);
-        }
-        exchange.setHeader("Sec-WebSocket-Accept", acceptOf(key));
-        exchange.upgrade("websocket");
-        exchange.connection().allowSilence();
-        ServerWebSocket socket = new ServerWebSocket(exchange.connection());
+        ServerWebSocket socket = upgrade(exchange, protocol);
         subscribers.subscribe(subscription, socket,
                 protocol != null ? new Frames.Binary(socket, log, protocol)
                         : new Frames.Json(socket, log),
@@ -93,6 +91,30 @@ final class ServerWebSocket implements SubscriberSocket {
         }
     }
 
+    /**
+     * Answers the handshake of an application's connection, and returns when that connection has ended.
+     *
+     * @throws ProblemException if the request is refused
+     */
+    static void serve(Request request, Connections connections) throws IOException, InterruptedException {
+        Connections.Handshake handshake = connections.admit(request);
+        ServerWebSocket socket = upgrade((SocketExchange) request.exchange(), Multiplexer.PROTOCOL);
+        ApplicationConnection application = connections.start(handshake, socket);
+        socket.listen(() -> {}, application::receive, application::end);
+        application.awaitEnd(connections.silenceNanosMax());
+    }
+
+    private static ServerWebSocket upgrade(SocketExchange exchange, @Nullable String protocol) throws IOException {
+        if (protocol != null) {
+            exchange.setHeader("Sec-WebSocket-Protocol", protocol);
+        }
+        exchange.setHeader("Sec-WebSocket-Accept",
+                acceptOf(Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"))));
+        exchange.upgrade("websocket");
+        exchange.connection().allowSilence();
+        return new ServerWebSocket(exchange.connection());
+    }
+
     private static String acceptOf(String key) {
         try {
             return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1")
@@ -103,45 +125,74 @@ final class ServerWebSocket implements SubscriberSocket {
     }
 
     private void listen(Subscriber started, long endNanosMax) throws InterruptedException {
-        SubscriptionEnd.Kind why = SubscriptionEnd.Kind.DISCONNECTED;
-        try {
-            why = readControlFrames(started);
-        } catch (IOException e) {
-            connection.abort();
-        } finally {
-            started.stop(why);
-        }
+        listen(started::ponged, null, started::stop);
         started.awaitEnd(endNanosMax);
     }
 
-    /** Returns how the client has ended the subscription. */
-    private SubscriptionEnd.Kind readControlFrames(Subscriber started) throws IOException {
+    /** @param messages takes each binary message; null if the client may send none */
+    private void listen(Runnable onPong, @Nullable Consumer<ByteBuffer> messages, Consumer<SubscriptionEnd.Kind> end) {
+        SubscriptionEnd.Kind why = SubscriptionEnd.Kind.DISCONNECTED;
+        try {
+            why = readFrames(onPong, messages);
+        } catch (IOException e) {
+            connection.abort();
+        } finally {
+            end.accept(why);
+        }
+    }
+
+    /** Returns how the client has ended the WebSocket. */
+    private SubscriptionEnd.Kind readFrames(Runnable onPong, @Nullable Consumer<ByteBuffer> messages)
+            throws IOException {
         DataInputStream in = new DataInputStream(connection.in());
+        ByteBuffer message = ByteBuffer.allocate(messages == null ? 0 : Multiplexer.MESSAGE_BYTES_MAX);
+        int expected = BINARY;
         while (true) {
             int first = in.readUnsignedByte();
             int opcode = first - FINAL;
             int length = in.readUnsignedByte() - MASKED;
+            if (length >= 0 && messages != null && (first & ~FINAL) == expected) {
+                long bytes = length == LENGTH_IN_8_BYTES ? in.readLong()
+                        : length == LENGTH_IN_2_BYTES ? in.readUnsignedShort() : length;
+                if (bytes < 0 || bytes > message.remaining()) {
+                    return fail(TOO_LARGE, "a message has more than " + message.capacity() + " bytes");
+                }
+                readPayload(in, message, (int) bytes);
+                expected = first >= FINAL ? BINARY : CONTINUATION;
+                if (first >= FINAL) {
+                    messages.accept(message.flip());
+                    message.clear();
+                }
+                continue;
+            }
             if (length >= 0 && ((first & ~FINAL) == TEXT || (first & ~FINAL) == BINARY)) {
                 return SubscriptionEnd.Kind.PROTOCOL_ERROR;
             }
             if (opcode < CLOSE || opcode > PONG || length < 0 || length > SHORT_BYTES_MAX) {
                 return fail(MALFORMED, "a frame breaks RFC 6455");
             }
-            byte[] mask = new byte[MASK_BYTES];
             byte[] payload = new byte[length];
-            in.readFully(mask);
-            in.readFully(payload);
-            for (int i = 0; i < length; i++) {
-                payload[i] ^= mask[i % MASK_BYTES];
-            }
+            readPayload(in, ByteBuffer.wrap(payload), length);
             switch (opcode) {
                 case PING -> send(PONG, payload, true);
-                case PONG -> started.ponged();
+                case PONG -> onPong.run();
                 default -> {
                     return closedBy(payload);
                 }
             }
         }
+    }
+
+    private static void readPayload(DataInputStream in, ByteBuffer into, int length) throws IOException {
+        byte[] mask = new byte[MASK_BYTES];
+        byte[] bytes = into.array();
+        int from = into.position();
+        in.readFully(mask);
+        in.readFully(bytes, from, length);
+        for (int i = 0; i < length; i++) {
+            bytes[from + i] ^= mask[i % MASK_BYTES];
+        }
+        into.position(from + length);
     }
 
     /** Judges the client's Close frame (RFC 6455, 5.5.1 and 7.4). The subscriber answers a sound one. */

@@ -436,7 +436,7 @@ public final class DeliveredLog {
                         }
                         LabeledValue labeled = LabeledValue.of(value);
                         isInAppend = labeled != null && labeled.hasMore();
-                        if (selection.matches(labeled)) {
+                        if (labeled == null ? selection.matchesPlain(value) : selection.matches(labeled)) {
                             valuesLeft--;
                             bytesLeft -= value.length();
                             give(instance, index, run, value, labeled, consumer);

@@ -2,6 +2,7 @@ package io.synod.node.learner.log;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamFilter.Pattern;
@@ -30,7 +31,12 @@ final class FollowerIndex<F> implements DeliveredLog.ValueConsumer {
     }
 
     /** What a value must have; a null part allows anything. */
-    private record Key(@Nullable SessionId session, @Nullable Pattern pattern) {}
+    private record Key(@Nullable SessionId session, @Nullable Pattern pattern, @Nullable String object) {
+
+        Key(@Nullable SessionId session, @Nullable Pattern pattern) {
+            this(session, pattern, null);
+        }
+    }
 
     /** The followers of one key. */
     private static final class Group<F> {
@@ -74,7 +80,7 @@ final class FollowerIndex<F> implements DeliveredLog.ValueConsumer {
 
     private static List<Key> keysOf(Interest interest) {
         StreamFilter streams = interest.streams();
-        return streams == null ? List.of(new Key(interest.session(), null))
+        return streams == null ? List.of(new Key(interest.session(), null, interest.object()))
                 : streams.patterns().stream().map(pattern -> new Key(interest.session(), pattern)).toList();
     }
 
@@ -101,6 +107,10 @@ final class FollowerIndex<F> implements DeliveredLog.ValueConsumer {
     public void accept(long instance, int index, SessionId session, long number, Bytes value) {
         if (keysWithSession > 0) {
             mark(new Key(session, null), instance);
+        }
+        String object = ObjectLayout.objectOf(value);
+        if (object != null) {
+            mark(new Key(null, null, object), instance);
         }
     }
 

@@ -12,12 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param progress whether the follower is also woken now and then when only unwanted values were delivered
  * @param lastInstance the follower's read ends with this instance, so the instance wakes the follower whatever its
  *     values are; {@link Long#MAX_VALUE} for a read without an end
+ * @param object the replicated object whose values are wanted, in place of a session and streams; null for none
  */
 public record Interest(@Nullable SessionId session, @Nullable StreamFilter streams, boolean progress,
-        long lastInstance) {
+        long lastInstance, @Nullable String object) {
 
     /** Every instance wakes the follower. */
     public static final Interest ALL = of(null, null);
+
+    public Interest(@Nullable SessionId session, @Nullable StreamFilter streams, boolean progress, long lastInstance) {
+        this(session, streams, progress, lastInstance, null);
+    }
 
     /** Returns the interest of a follower that only the wanted values wake. */
     public static Interest of(@Nullable SessionId session, @Nullable StreamFilter streams) {
@@ -25,6 +30,6 @@ public record Interest(@Nullable SessionId session, @Nullable StreamFilter strea
     }
 
     boolean isFiltered() {
-        return session != null || streams != null;
+        return session != null || streams != null || object != null;
     }
 }

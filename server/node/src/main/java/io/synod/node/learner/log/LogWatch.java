@@ -191,6 +191,14 @@ public final class LogWatch implements AutoCloseable {
             }
         }
 
+        /** Ends the wait of a follower with a filter, so that it reads to the log's end and can tell its progress. */
+        public void prompt() {
+            synchronized (lock) {
+                found.compareAndSet(0, scanned.instance());
+            }
+            LockSupport.unpark(waiter);
+        }
+
         /** Ends the follower's current wait and all later waits. */
         public void release() {
             released = true;

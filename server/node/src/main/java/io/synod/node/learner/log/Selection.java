@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.LabeledValue;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,11 @@ public interface Selection {
 
     /** @param value null for a plain value */
     boolean matches(@Nullable LabeledValue value);
+
+    /** Says the same of a plain value in a forward read, for a reader that tells such values apart by their bytes. */
+    default boolean matchesPlain(Bytes value) {
+        return matches(null);
+    }
 
     /** Returns whether {@link #matches} has refused a value only because the value is erased. */
     default boolean hasOmittedErased() {

@@ -91,6 +91,13 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         follower.release();
     }
 
+    /** Has the subscriber of an object tell its progress at once, since a query waits for that. */
+    public void prompt() {
+        if (subscription.object() != null) {
+            follower.prompt();
+        }
+    }
+
     /** The client answered a ping. */
     public void ponged() {
         pongNanos = System.nanoTime();
@@ -170,6 +177,11 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 return SubscriptionEnd.Kind.SILENT.end();
             }
             if (instance <= delivered.last()) {
+                if (subscription.object() != null && position.index() == 0) {
+                    // A busy log may never let the search reach its end, and the object's calls wait meanwhile.
+                    frames.progress(instance);
+                    frames.flush();
+                }
                 // Others have their turn between two reads of one that has a long way to go.
                 LogWatch.letOthersRead();
                 continue;

@@ -2,6 +2,7 @@ package io.synod.node.reading.subscription;
 
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Interest;
+import io.synod.node.learner.log.ObjectSelection;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadParameters;
 import io.synod.protocol.SessionId;
@@ -30,8 +31,21 @@ public record Subscription(ReadParameters.Start start, @Nullable SessionId clien
                 parameters.flag("progress"));
     }
 
+    /** Returns a subscription that begins at the same position, and gets only the values of a replicated object. */
+    public Subscription ofObject(String name) {
+        return new Subscription(
+                new ReadParameters.Start(start.position(), false, null, new ObjectSelection(name), true), null, logId,
+                true);
+    }
+
+    /** Returns the replicated object whose values are wanted; null for none. */
+    @Nullable
+    String object() {
+        return start.selection() instanceof ObjectSelection(String name) ? name : null;
+    }
+
     /** Returns what wakes the subscriber. */
     Interest interest() {
-        return new Interest(client, start.streams(), progress, Long.MAX_VALUE);
+        return new Interest(client, start.streams(), progress, Long.MAX_VALUE, object());
     }
 }

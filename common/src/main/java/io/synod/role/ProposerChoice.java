@@ -1,4 +1,4 @@
-package io.synod.client;
+package io.synod.role;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
@@ -9,9 +9,6 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Submit;
 import io.synod.protocol.message.SubmitRefused;
-import io.synod.role.Effects;
-import io.synod.role.LinkWait;
-import io.synod.role.Links;
 import java.util.Arrays;
 
 /**
@@ -19,9 +16,9 @@ import java.util.Arrays;
  * hints and the acceptors' beacons. If the chosen proposer is silent, the client changes to another proposer. The
  * client then avoids the silent proposer for a while, even if hints name it as the leader. The leader may be reachable
  * for other nodes but not for this client. If the silent proposer wins a new election, the client returns to it at
- * once.
+ * once. A learner that relays the values of applications chooses in the same way.
  */
-final class ProposerChoice {
+public final class ProposerChoice {
 
     private static final long AVOID_NANOS_MIN = 1_000_000_000L;
     private static final long AVOID_NANOS_MAX = 16_000_000_000L;
@@ -33,6 +30,18 @@ final class ProposerChoice {
     private static final long FORWARDING_NANOS_MAX = 3_000_000_000L;
 
     private static final int NO_LEADER = -1;
+
+    /** The last send of a block of values. */
+    public interface Sent {
+
+        /** Returns the id of the proposer that the block went to. */
+        int proposer();
+
+        /** Returns what {@link ProposerChoice#moves} gave at the send. */
+        long moves();
+
+        long lastSentNanos();
+    }
 
     private ClusterLayout layout;
     private final long leaderTimeoutNanos;
@@ -57,27 +66,27 @@ final class ProposerChoice {
      *     ignores the leader that the beacon names. The chosen proposer must be silent for at least half this time
      *     before the client gives up on it
      */
-    ProposerChoice(ClusterLayout layout, int first, long leaderTimeoutNanos) {
+    public ProposerChoice(ClusterLayout layout, int first, long leaderTimeoutNanos) {
         this.layout = layout;
         this.leaderTimeoutNanos = leaderTimeoutNanos;
         this.current = first;
         this.avoidUntilNanos = new long[Ids.MAX + 1];
     }
 
-    void onStart(long nowNanos) {
+    public void onStart(long nowNanos) {
         answeredNanos = nowNanos;
         Arrays.fill(avoidUntilNanos, nowNanos);
     }
 
-    NodeId node() {
+    public NodeId node() {
         return layout.proposer(current);
     }
 
-    void useLinks(Links newLinks) {
+    public void useLinks(Links newLinks) {
         links = newLinks;
     }
 
-    boolean usesLinks() {
+    public boolean usesLinks() {
         return links.areUsed();
     }
 
@@ -85,7 +94,7 @@ final class ProposerChoice {
      * Returns the size limit, in bytes, for a block with more than one value. {@code datagramShare} is the size of a
      * block that fits into one datagram.
      */
-    int blockBytes(int datagramShare) {
+    public int blockBytes(int datagramShare) {
         return links.batchBytes(node(), datagramShare);
     }
 
@@ -95,28 +104,28 @@ final class ProposerChoice {
      *
      * @param bytes how many of the lane's bytes are sent but not yet delivered
      */
-    long heldUntilNanos(LinkWait wait, Block block, long answerNanos, long bytes, long nowNanos) {
+    public long heldUntilNanos(LinkWait wait, Sent block, long answerNanos, long bytes, long nowNanos) {
         // Allow time for the rest of the path too. The leader sends one copy of the bytes to each acceptor, perhaps all
         // through the same network connection, and one acceptor sends a copy to the client.
         long onward = bytes * (layout.acceptors() + 1);
         // After a hint, the block is still in the link to the former proposer.
-        NodeId to = block.moves == moves && isProposer(block.proposer) ? layout.proposer(block.proposer) : node();
-        return links.areUsed() ? wait.dueNanos(links.to(to), block.lastSentNanos, answerNanos, onward, nowNanos)
+        NodeId to = block.moves() == moves && isProposer(block.proposer()) ? layout.proposer(block.proposer()) : node();
+        return links.areUsed() ? wait.dueNanos(links.to(to), block.lastSentNanos(), answerNanos, onward, nowNanos)
                 : nowNanos;
     }
 
     /** Returns whether the block was last sent to the chosen proposer, and may still be on its way there. */
-    boolean isOnItsWay(Block block, long nowNanos) {
-        return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
+    public boolean isOnItsWay(Sent block, long nowNanos) {
+        return block.proposer() == current && links.to(node()).carries(block.lastSentNanos(), nowNanos);
     }
 
     /** Returns whether the block was last sent over the link to the chosen proposer, with no election since. */
-    boolean wasGiven(Block block) {
-        return links.areUsed() && block.proposer == current && block.moves >= movesAtElection;
+    public boolean wasGiven(Sent block) {
+        return links.areUsed() && block.proposer() == current && block.moves() >= movesAtElection;
     }
 
     /** Switches to the proposers of a new membership. */
-    void use(ClusterLayout members) {
+    public void use(ClusterLayout members) {
         layout = members;
         if (!isProposer(leader)) {
             leader = NO_LEADER;
@@ -136,21 +145,21 @@ final class ProposerChoice {
     }
 
     /** Sets the log that the client's sessions belong to. */
-    void useLog(LogId newLogId) {
+    public void useLog(LogId newLogId) {
         logId = newLogId;
     }
 
     /** Sends entries to the chosen proposer. */
-    void submit(long attempt, Bytes entries, Effects effects) {
+    public void submit(long attempt, Bytes entries, Effects effects) {
         effects.send(node(), new Submit(logId, attempt, entries));
     }
 
-    int current() {
+    public int current() {
         return current;
     }
 
     /** The proposer that leads as far as the client knows, or -1. */
-    int leader() {
+    public int leader() {
         return leader;
     }
 
@@ -159,12 +168,12 @@ final class ProposerChoice {
      * leader was elected. A leader that is elected again with a new ballot counts as a new leader. Whenever this count
      * rises, the outstanding blocks must be resent, unless the chosen proposer was already given them.
      */
-    long moves() {
+    public long moves() {
         return moves;
     }
 
     /** Records that the chosen proposer answered, or that a value of this client was delivered. */
-    void onAnswer(long nowNanos) {
+    public void onAnswer(long nowNanos) {
         answeredNanos = nowNanos;
     }
 
@@ -172,7 +181,7 @@ final class ProposerChoice {
      * Handles a hint from a proposer that forwarded a {@link Submit} to the leader. The {@code Submit} need not be
      * resent, and later messages go to the leader.
      */
-    void onHint(int from, int leaderId, long nowNanos) {
+    public void onHint(int from, int leaderId, long nowNanos) {
         if (!isProposer(leaderId)) {
             return;
         }
@@ -187,7 +196,7 @@ final class ProposerChoice {
      * Handles a refused {@link Submit}. The client pauses after each refusal, and then resends to the leader that the
      * refusal names. If there is no leader, the client resends to the next proposer.
      */
-    void onRefused(int from, SubmitRefused.Reason reason, int leaderId, long nowNanos) {
+    public void onRefused(int from, SubmitRefused.Reason reason, int leaderId, long nowNanos) {
         if (from != current) {
             return;
         }
@@ -201,7 +210,7 @@ final class ProposerChoice {
     }
 
     /** Handles a beacon, in which an acceptor says which leader it heard last and how long ago. */
-    void onBeacon(AcceptorBeacon beacon, long nowNanos) {
+    public void onBeacon(AcceptorBeacon beacon, long nowNanos) {
         Ballot ballot = beacon.leader();
         // The ballots of a new log begin again, so they may be lower than the last ballot of the former log.
         boolean isOfNewLog = beacon.logId().equals(logId) && !logId.equals(leaderLog);
@@ -225,14 +234,14 @@ final class ProposerChoice {
     }
 
     /** Chooses another proposer if the current proposer has stopped acknowledging what its link carries. */
-    void onRound(long nowNanos) {
+    public void onRound(long nowNanos) {
         if (isLinkMeasured() && links.to(node()).isStalled(nowNanos)) {
             leaveIfSilent(0, nowNanos);
         }
     }
 
     /** Handles a resend timeout. Chooses another proposer if the current proposer has been silent for long enough. */
-    void onTimeout(long nowNanos, long timeoutNanos) {
+    public void onTimeout(long nowNanos, long timeoutNanos) {
         // Over a link, a proposer that acknowledges has the client's blocks, so the cluster is probably just slow.
         // Another proposer would forward the same blocks to the same leader, over the lines that are the bottleneck.
         if (!isLinkMeasured()) {

@@ -1,0 +1,35 @@
+package io.synod.connection;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Sends the body of a request or an answer through a channel. It has no buffer. One thread writes it. */
+public final class ChannelOutput extends OutputStream {
+
+    private final Channel channel;
+
+    public ChannelOutput(Channel channel) {
+        this.channel = channel;
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        try {
+            for (int at = 0; at < length; at += Multiplexer.PART_BYTES_MAX) {
+                channel.send(ByteBuffer.wrap(Arrays.copyOfRange(bytes, from + at,
+                        from + Math.min(length, at + Multiplexer.PART_BYTES_MAX))));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while sending a body");
+        }
+    }
+}

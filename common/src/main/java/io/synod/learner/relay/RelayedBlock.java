@@ -1,0 +1,133 @@
+package io.synod.learner.relay;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.EntryReader;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.ValueBlocks;
+import io.synod.role.Deterministic;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checked entries of one message of an application. Only the values before the first rejected value go to the
+ * leader. Any thread may read a block, and then hands it to the loop.
+ */
+@Deterministic
+public final class RelayedBlock {
+
+    /** What the application's token allows. */
+    public interface Gate {
+
+        /** Lets every value pass. */
+        Gate OPEN = (value, hasKey) -> null;
+
+        /** Returns why the application may not append a value; null if it may. */
+        @Nullable
+        String whyDenied(Bytes value, boolean hasKey);
+
+        /** Returns the idempotency key that goes into the log. */
+        default Bytes keyFor(Bytes key, Bytes value) {
+            return key;
+        }
+    }
+
+    /** A value with a key, which may have its turn without being delivered. */
+    record Keyed(long number, Bytes key, Bytes value) {}
+
+    final List<Keyed> keyed = new ArrayList<>();
+    final List<SessionReport.Rejected> rejected = new ArrayList<>();
+    @Nullable
+    SessionId session;
+    Bytes entries = Bytes.EMPTY;
+
+    /** The entries have all numbers from {@code denseFrom} to before {@code end}, and perhaps some earlier ones. */
+    long denseFrom;
+    long end;
+    long numberOfLargest;
+    boolean closes;
+
+    private final int receivedBytes;
+    private int largestBytes = -1;
+
+    private RelayedBlock(int receivedBytes) {
+        this.receivedBytes = receivedBytes;
+    }
+
+    /**
+     * Reads and checks entries. Returns null unless they are values of one session with rising numbers, or the closing
+     * of that session.
+     */
+    public static @Nullable RelayedBlock read(Bytes received, int valueBytesMax, Gate gate) {
+        RelayedBlock block = new RelayedBlock(received.length());
+        EntryWriter passed = new EntryWriter(received.length());
+        EntryReader reader = new EntryReader(received, Levels.OLDEST);
+        for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
+            block.closes |= entry instanceof LogEntry.CloseSession;
+            boolean fits = switch (entry) {
+                case LogEntry.Values values -> block.add(values, null, valueBytesMax, gate, passed);
+                case LogEntry.KeyedValue one -> block.add(one.value(), one.key(), valueBytesMax, gate, passed);
+                case LogEntry.CloseSession close -> block.joins(close.session());
+                default -> false;
+            };
+            if (!fits) {
+                return null;
+            }
+        }
+        block.entries = passed.take();
+        return reader.isMalformed() || block.session == null ? null : block;
+    }
+
+    private boolean joins(SessionId named) {
+        session = session == null ? named : session;
+        return named.equals(session);
+    }
+
+    private boolean add(LogEntry.Values values, @Nullable Bytes key, int valueBytesMax, Gate gate, EntryWriter passed) {
+        if (!joins(values.session()) || values.firstNumber() < end || !ValueBlocks.isWellFormed(values)
+                || values.count() > SessionClaim.WINDOW - rejected.size()) {
+            return false;
+        }
+        int count = 0;
+        long number = values.firstNumber();
+        for (Bytes value : ValueBlocks.valuesIn(values.body())) {
+            check(number, value, key != null, valueBytesMax, gate);
+            if (rejected.isEmpty()) {
+                count++;
+                if (key != null) {
+                    keyed.add(new Keyed(number, gate.keyFor(key, value), value));
+                    passed.keyedValue(values.session(), number, keyed.getLast().key, value);
+                }
+            }
+            number++;
+        }
+        if (count > 0) {
+            denseFrom = values.firstNumber() == end ? denseFrom : values.firstNumber();
+            end = values.firstNumber() + count;
+            if (key == null) {
+                passed.values(ValueBlocks.cut(values, 0, count));
+            }
+        }
+        return true;
+    }
+
+    private void check(long number, Bytes value, boolean hasKey, int valueBytesMax, Gate gate) {
+        String denied = gate.whyDenied(value, hasKey);
+        if (denied != null) {
+            rejected.add(new SessionReport.Rejected(number, SessionReport.Cause.DENIED, denied));
+        } else if (value.length() > valueBytesMax) {
+            rejected.add(new SessionReport.Rejected(number, SessionReport.Cause.TOO_LARGE, ""));
+        } else if (rejected.isEmpty() && value.length() > largestBytes) {
+            largestBytes = value.length();
+            numberOfLargest = number;
+        }
+    }
+
+    /** Returns the size of the application's message, which counts against the learner's memory. */
+    public int receivedBytes() {
+        return receivedBytes;
+    }
+}

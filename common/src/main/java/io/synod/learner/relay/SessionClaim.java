@@ -1,0 +1,30 @@
+package io.synod.learner.relay;
+
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
+import io.synod.protocol.LogId;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.SessionLimits;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application's request to open a session, or to continue its session at this learner.
+ *
+ * @param secret proves that the session is the application's. The log has only its digest, as the session's nonce
+ * @param log the log of the session; unknown for a new session
+ * @param session null to open a session
+ * @param oldest the lowest number whose outcome the application lacks; 0 if it lacks none
+ * @param through the application knows what the session has delivered up to this instance
+ */
+public record SessionClaim(Digest secret, LogId log, @Nullable SessionId session, long oldest, long through) {
+
+    /** How many values of a session may lack their outcomes. No cluster can be formed with a smaller window. */
+    public static final int WINDOW = SessionLimits.FLOOR.windowMax();
+
+    /** Returns the nonce of the session (rule U2). */
+    Digest nonce() {
+        return Digest.of(
+                Bytes.wrap(ByteBuffer.allocate(2 * Long.BYTES).putLong(secret.high()).putLong(secret.low()).array()));
+    }
+}

@@ -1,0 +1,56 @@
+package io.synod.service.learner;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.synod.boot.http.Handshakes;
+import io.synod.node.ServerNode;
+import io.synod.node.api.ConnectionApi;
+import io.synod.node.connection.Connections;
+import io.synod.node.http.Binding;
+import io.synod.node.http.CallServer;
+import java.util.Map;
+import java.util.concurrent.ThreadFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.socket.config.annotation.WebSocketConfigurer;
+import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
+
+/** Serves {@link ConnectionApi#WEB_SOCKET}. Its meter is {@code paxos.learner.connections}. */
+@Configuration(proxyBeanMethods = false)
+class ConnectionConfiguration implements WebSocketConfigurer {
+
+    private final Connections connections;
+
+    ConnectionConfiguration(ServerNode node, ObjectProvider<CallServer> calls) {
+        ThreadFactory threads = Thread.ofVirtual().name("synod-channel").factory();
+        this.connections = new Connections(node, SingletonSupplier.<CallServer>of(calls::getObject)::obtain,
+                task -> threads.newThread(task).start());
+    }
+
+    @Bean
+    Binding connectCall() {
+        return Handshakes.bind(ConnectionApi.WEB_SOCKET,
+                request -> Map.of(ConnectionWebSocketHandler.HANDSHAKE, connections.admit(request)));
+    }
+
+    /** Applications are sent to other learners first of all, so that they lose no time with this one. */
+    @Bean
+    ApplicationListener<ContextClosedEvent> connectionsEndFirst() {
+        return _ -> connections.close();
+    }
+
+    @Bean
+    MeterBinder connectionMetrics() {
+        return registry -> Gauge.builder("paxos.learner.connections", connections, Connections::count)
+                .description("Applications that are connected by URL").register(registry);
+    }
+
+    @Override
+    public void registerWebSocketHandlers(WebSocketHandlerRegistry registry) {
+        Handshakes.register(registry, ConnectionApi.WEB_SOCKET, new ConnectionWebSocketHandler(connections));
+    }
+}

@@ -1,0 +1,164 @@
+package io.synod.internal.read.learner;
+
+import io.synod.cluster.http.Endpoint;
+import io.synod.cluster.http.HttpStreamCalls;
+import io.synod.cluster.http.JsonObject;
+import io.synod.cluster.http.ProblemDetails;
+import io.synod.cluster.http.ServiceCalls;
+import io.synod.learner.state.ObjectHistory;
+import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.StreamListing;
+import io.synod.submission.StreamCalls;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A learner in another process, as far as it gets the same calls by HTTP and within a connection. */
+public abstract class CalledLearner implements LearnerCalls {
+
+    private static final String LOG = "Synod-Log";
+    private static final String ERASURES = "/api/erasures";
+    private static final Duration STATE_MAX = Duration.ofSeconds(10);
+    protected static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
+
+    final Endpoint endpoint;
+
+    protected CalledLearner(Endpoint endpoint) {
+        this.endpoint = endpoint;
+    }
+
+    @Override
+    public byte[] page(Map<String, String> query) throws IOException {
+        return get("/peer/values", query);
+    }
+
+    @Override
+    public StreamListing listStreams(Map<String, String> query) throws IOException {
+        StreamListing listing = StreamListing.read(get(StreamListing.PATH, query));
+        if (listing == null) {
+            throw new IOException("its answer is cut short");
+        }
+        return listing;
+    }
+
+    @Override
+    public ErasureState erase(String stream, LogId log, LogPosition upTo) throws IOException {
+        String json = JsonObject.write(Map.of("stream", stream, "upTo", upTo.toString(), "logId", log.toString()));
+        return erasureOf(endpoint.call(ERASURES, json, ANSWER_MAX));
+    }
+
+    @Override
+    public ErasureState erasure(long instance) throws IOException {
+        String which = instance == LearnerCalls.LATEST_ERASURE ? "latest" : Long.toString(instance);
+        return erasureOf(endpoint.call(ERASURES + "/" + which, null, STATE_MAX));
+    }
+
+    private ErasureState erasureOf(ServiceCalls.Answer answer) throws IOException {
+        return ErasureState.parse(bodyOf(answer));
+    }
+
+    protected byte[] get(String path, Map<String, String> query) throws IOException {
+        return bodyOf(endpoint.call(path + "?" + encode(query), null, ANSWER_MAX));
+    }
+
+    protected byte[] bodyOf(ServiceCalls.Answer answer) throws NotOpenedException {
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw new NotOpenedException(new Disconnection(answer.status(),
+                    endpoint + ": " + HttpStreamCalls.refusal(answer.status(), answer.body())),
+                    ProblemDetails.parse(answer.body()).type());
+        }
+        return answer.body();
+    }
+
+    @Override
+    public StreamCalls streams() {
+        return new HttpStreamCalls(endpoint);
+    }
+
+    protected static String encode(Map<String, String> query) {
+        return query.entrySet().stream().map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public byte[] state() throws IOException {
+        ServiceCalls.Answer answer = endpoint.call("/peer/state", null, STATE_MAX);
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw answers(answer.status());
+        }
+        return answer.body();
+    }
+
+    static IOException answers(int status) {
+        return new IOException("it answers " + status);
+    }
+
+    @Override
+    public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
+        Endpoint.Reply answer = endpoint.download(pathOf(name, "" + instance), into, STATE_MAX);
+        String log = answer.headers().apply(LOG);
+        if (answer.status() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
+            throw new IOException(endpoint + " answers " + answer.status() + " to the request for a snapshot");
+        }
+        return new LogId(Long.parseUnsignedLong(log, 16));
+    }
+
+    @Override
+    public @Nullable ObjectHistory historyOf(String object) throws IOException {
+        ServiceCalls.Answer answer = endpoint.call("/peer/object?name=" + encode(object), null, STATE_MAX);
+        // A learner of 0.3.0 does not have this call.
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.body().length == 0) {
+            return null;
+        }
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw answers(answer.status());
+        }
+        try {
+            return ObjectHistory.read(answer.body());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void storeSnapshot(String name, LogId log, long instance, Upload state)
+            throws IOException, InterruptedException {
+        // The log is named in a header, because members of 0.3.0 refuse a parameter that they do not know.
+        Endpoint.Reply answer = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()),
+                new Endpoint.Body(state.bytes(), state.source()),
+                ANSWER_MAX.plusSeconds(state.bytes() / UPLOADED_BYTES_A_SECOND_MIN));
+        int status = answer.status();
+        if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
+            throw new IOException(HttpStreamCalls.refusal(status, answer.body()));
+        }
+    }
+
+    @Override
+    public String howToStore(String name, String text) throws IOException {
+        ServiceCalls.Answer answer = endpoint.call("/api/position", null, ANSWER_MAX);
+        String last = answer.status() == HttpURLConnection.HTTP_OK
+                ? JsonObject.parse(answer.body()).get("instance", Long.class).toString() : "LAST-INSTANCE";
+        return "echo " + text + " | curl -fsS -T - '" + endpoint.uri(pathOf(name, last)) + "'";
+    }
+
+    static String pathOf(String name, String which) {
+        return "/api/checkpoints/" + which + "?name=" + encode(name);
+    }
+
+    @Override
+    public String toString() {
+        return endpoint.toString();
+    }
+}

@@ -1,0 +1,144 @@
+package io.synod.internal.remote;
+
+import io.synod.connection.LearnerHeartbeat;
+import io.synod.internal.read.learner.Disconnection;
+import io.synod.role.Deterministic;
+import io.synod.udp.address.PeerAddress;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which host a connection tries next, how long it pauses, when it leaves a learner, and when a refused token
+ * counts as final. One address may hide many learners, so the same host is worth another try.
+ */
+@Deterministic
+final class HostChoice {
+
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    /** A connection that has lasted so long counts as a success. While all learners have trouble, each gets so long. */
+    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A supplier of tokens has so long to replace a token that was good before. */
+    private static final long RENEWAL_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+    /** A service may need a moment to fetch the key that has signed a supplier's first token. */
+    private static final long FIRST_TOKEN_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long LACK_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int HANDSHAKE_MILLIS_MIN = 2_000;
+    private static final int HANDSHAKE_MILLIS_MAX = 10_000;
+
+    private final List<PeerAddress> hosts;
+    private final boolean hasSupplier;
+    private final Map<PeerAddress, Disconnection> failures = new LinkedHashMap<>();
+    private final Set<Integer> lacking = new LinkedHashSet<>();
+    private int next;
+
+    /** How many attempts in a row have failed or ended soon, and how many of them have met a learner with trouble. */
+    private long attempts;
+    private int troubled;
+    private boolean wasConnected;
+    private long changedNanos;
+    private long lackNanos;
+    private int lacks;
+
+    HostChoice(List<PeerAddress> hosts, boolean hasSupplier, long nowNanos) {
+        this.changedNanos = nowNanos;
+        this.hosts = hosts;
+        this.hasSupplier = hasSupplier;
+    }
+
+    /** Returns the host of the present attempt or connection. */
+    PeerAddress host() {
+        return hosts.get(next);
+    }
+
+    /** Returns how long a handshake may be silent. A hung host must cost little, and a slow line must still work. */
+    int handshakeMillis() {
+        return (int) Math.min(HANDSHAKE_MILLIS_MAX, HANDSHAKE_MILLIS_MIN * (1 + attempts / (hosts.size() + 2)));
+    }
+
+    void onConnected(long nowNanos) {
+        failures.clear();
+        wasConnected = true;
+        changedNanos = nowNanos;
+    }
+
+    /** Says that the connection has ended. {@link #onFailed} follows. */
+    void onDisconnected(long nowNanos) {
+        attempts = nowNanos - changedNanos >= LASTING_NANOS ? 0 : attempts;
+        changedNanos = nowNanos;
+    }
+
+    /** Goes on to the next host, and returns the pause before it is tried, in nanoseconds. */
+    long onFailed(Disconnection why) {
+        failures.put(host(), why);
+        next = (next + 1) % hosts.size();
+        attempts++;
+        return attempts % hosts.size() != 0 ? 0
+                : Math.min(PAUSE_NANOS_MAX, PAUSE_NANOS_MIN << Math.min(10, attempts / hosts.size() - 1));
+    }
+
+    /** Returns whether every host has failed since the last connection, and a balancer has had some tries. */
+    boolean hasTriedAll() {
+        return failures.size() == hosts.size() && attempts > 2;
+    }
+
+    /** Returns why no host is connected. */
+    String obstacle() {
+        return failures.isEmpty() ? host() + " has not answered yet"
+                : failures.values().stream().map(Disconnection::reason).distinct().collect(Collectors.joining("; "));
+    }
+
+    /** Returns whether the token is refused, and there is no hope for another. */
+    boolean isDenied(long nowNanos) {
+        return hasTriedAll() && failures.values().stream().anyMatch(HostChoice::refusesToken)
+                && !(hasSupplier && nowNanos - changedNanos < (wasConnected ? RENEWAL_NANOS_MAX : FIRST_TOKEN_NANOS));
+    }
+
+    /** A service answers 429 to a wrong token if it has had many. */
+    private static boolean refusesToken(Disconnection why) {
+        return why.code() == 401 || why.code() == 403 || why.code() == 429 && why.reason().contains("wrong tokens");
+    }
+
+    /** Returns whether the connection should leave the learner that has sent a heartbeat. */
+    boolean leaves(LearnerHeartbeat learner, long nowNanos) {
+        if (learner.trouble().isEmpty() || !hasOthers(learner)) {
+            troubled = 0;
+            return false;
+        }
+        troubled++;
+        return troubled <= triesFor(learner) || nowNanos - changedNanos >= LASTING_NANOS;
+    }
+
+    /** Returns whether another connection may lead to another learner. */
+    boolean hasOthers(LearnerHeartbeat learner) {
+        return learner.learners() > 1 || hosts.size() > 1;
+    }
+
+    private static int triesFor(LearnerHeartbeat learner) {
+        return 2 * learner.learners();
+    }
+
+    /** Says that a learner lacks a part of the log, and returns whether another learner should be tried. */
+    boolean onLack(LearnerHeartbeat learner, long nowNanos) {
+        if (lacks == 0 || nowNanos - lackNanos > LACK_NANOS) {
+            lacking.clear();
+            lacks = 0;
+        }
+        lacking.add(learner.id());
+        if (lacking.size() >= learner.learners() || lacks >= triesFor(learner)) {
+            return false;
+        }
+        lacks++;
+        lackNanos = nowNanos;
+        attempts = 0;
+        return true;
+    }
+}

@@ -1,0 +1,321 @@
+package io.synod.internal.remote;
+
+import io.synod.client.output.RefusalReason;
+import io.synod.cluster.http.ConnectionString;
+import io.synod.cluster.http.ProblemDetails;
+import io.synod.cluster.http.ServiceCalls;
+import io.synod.cluster.property.ConfigurationException;
+import io.synod.connection.LearnerHeartbeat;
+import io.synod.connection.Multiplexer;
+import io.synod.internal.Failure;
+import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.WebSocketHandshake;
+import io.synod.protocol.LogId;
+import io.synod.runtime.thread.Threads;
+import io.synod.udp.address.PeerAddress;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lasting connection of an application. Its thread keeps one {@link Line} to some learner, and reads that line.
+ * When the line ends, the thread connects again, with a new token if there is a supplier. Thread-safe.
+ */
+public final class RemoteConnection implements AutoCloseable {
+
+    static final String CLOSED = "this Synod was closed";
+
+    private static final System.Logger LOG = System.getLogger(RemoteConnection.class.getName());
+    private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int SHOWN_CHARS_MAX = 300;
+
+    private final ConnectionString url;
+    private final ServiceCalls security;
+    private final @Nullable Supplier<String> tokens;
+    private final long deadlineNanos;
+    private final WebSocketHandshake.Dialer dialer;
+    private final SecureRandom random = new SecureRandom();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Thread thread = Thread.ofPlatform().name("synod-connection").daemon()
+            .inheritInheritableThreadLocals(false).unstarted(this::run);
+
+    /** The monitor of this field guards it. */
+    private final HostChoice hosts;
+
+    /** Advances when a line has begun or an attempt has failed. Unlike a latch, it wakes each waiter by itself. */
+    private final Phaser changes = new Phaser(1);
+    private volatile @Nullable Line line;
+    private volatile LogId log = LogId.UNKNOWN;
+    private volatile boolean awaitsToken;
+    private volatile boolean closed;
+
+    /** Only the connection's thread uses these two fields. */
+    private boolean hasWarned;
+    private long warnedNanos;
+
+    /**
+     * Starts to connect in the background.
+     *
+     * @param tokens gives the token for each attempt; null for the token of the URL
+     * @param deadline how long a value or a call is tried
+     * @throws ConfigurationException if the file of authorities cannot be used
+     */
+    public RemoteConnection(ConnectionString url, @Nullable Supplier<String> tokens, Duration deadline,
+            WebSocketHandshake.Dialer dialer) {
+        this.url = url;
+        this.security = url.security();
+        this.tokens = tokens;
+        this.deadlineNanos = deadline.toNanos();
+        this.dialer = dialer;
+        this.hosts = new HostChoice(url.hosts(), tokens != null, System.nanoTime());
+        thread.start();
+    }
+
+    private <R> R ask(Function<HostChoice, R> question) {
+        synchronized (hosts) {
+            return question.apply(hosts);
+        }
+    }
+
+    private void run() {
+        try {
+            while (!closed) {
+                Disconnection why = attempt();
+                long pauseNanos = ask(choice -> choice.onFailed(why));
+                tell();
+                warnIfDue();
+                // Applications that have lost the same learner must not all come back at the same moment.
+                TimeUnit.NANOSECONDS.sleep(pauseNanos / 2 + random.nextLong(pauseNanos / 2 + 1));
+            }
+        } catch (InterruptedException e) {
+            closed = true;
+            tell();
+        }
+    }
+
+    private Disconnection attempt() throws InterruptedException {
+        PeerAddress host = ask(HostChoice::host);
+        try {
+            WebSocketHandshake.Request request = new WebSocketHandshake.Request(Multiplexer.PATH,
+                    List.of(Multiplexer.PROTOCOL), authorization(), ask(HostChoice::handshakeMillis));
+            return new Line(WebSocketHandshake.open(dialer, security, host, request), host, random, this::onHeartbeat)
+                    .read();
+        } catch (LearnerCalls.NotOpenedException e) {
+            return explained(host, e.end());
+        } catch (RuntimeException | Error e) {
+            // Nothing else would ever connect again.
+            return new Disconnection(Disconnection.BROKEN,
+                    (awaitsToken ? "the supplier of tokens has failed: " : host + ": ") + e);
+        } finally {
+            awaitsToken = false;
+            if (line != null) {
+                line = null;
+                synchronized (hosts) {
+                    hosts.onDisconnected(System.nanoTime());
+                }
+            }
+        }
+    }
+
+    private @Nullable String authorization() {
+        if (tokens == null) {
+            return url.token() == null ? null : "Bearer " + url.token();
+        }
+        awaitsToken = true;
+        String token = Objects.requireNonNullElse(tokens.get(), "").strip();
+        if (!ConnectionString.isToken(token)) {
+            throw new IllegalArgumentException("a token is printable ASCII without blanks, and without 'Bearer '");
+        }
+        awaitsToken = false;
+        return "Bearer " + token;
+    }
+
+    /** Shortens a refusal to its cause, and says what to do about those that a wrong URL or proxy gives. */
+    private static Disconnection explained(PeerAddress host, Disconnection refusal) {
+        if (refusal.code() == Disconnection.BROKEN) {
+            return refusal;
+        }
+        String text = refusal.reason();
+        String detail = ProblemDetails
+                .parse(text.substring(Math.max(0, text.indexOf('{'))).getBytes(StandardCharsets.UTF_8)).detail();
+        if (refusal.code() == HttpURLConnection.HTTP_NOT_FOUND) {
+            detail = "it is no learner or replica of Synod 0.5.0 or later";
+        } else if (detail != null && detail.startsWith("Upgrade is")) {
+            detail = "a proxy on the way does not pass WebSockets on";
+        } else if (detail == null && text.matches("(?s).*(TLS|HTTPS).*")) {
+            detail = "it uses TLS, so the connection string must begin with synods://";
+        }
+        return new Disconnection(refusal.code(), host + " answers " + refusal.code() + (detail == null ? ""
+                : ": " + detail.substring(0, Math.min(detail.length(), SHOWN_CHARS_MAX)).replaceAll("\\p{Cc}", "?")));
+    }
+
+    private void onHeartbeat(Line from) {
+        LearnerHeartbeat learner = from.learner();
+        boolean isFirst = line == null;
+        boolean leaves = ask(choice -> {
+            if (isFirst) {
+                choice.onConnected(System.nanoTime());
+            }
+            return choice.leaves(learner, System.nanoTime());
+        });
+        if (leaves || closed) {
+            from.leave(learner.trouble());
+            return;
+        }
+        // A learner with trouble may have been left out of a recovery.
+        if (learner.trouble().isEmpty()) {
+            onLog(learner.log());
+        }
+        if (isFirst) {
+            line = from;
+            tell();
+            if (hasWarned) {
+                hasWarned = false;
+                LOG.log(System.Logger.Level.INFO, "Connected to " + url + " again");
+            }
+        }
+    }
+
+    private void tell() {
+        synchronized (changes) {
+            changes.arrive();
+        }
+        listeners.forEach(Runnable::run);
+    }
+
+    /** Readers wait without end, so only the log shows why nothing comes. */
+    private void warnIfDue() {
+        if (!closed && ask(HostChoice::hasTriedAll)
+                && (!hasWarned || System.nanoTime() - warnedNanos > WARNING_NANOS)) {
+            hasWarned = true;
+            warnedNanos = System.nanoTime();
+            LOG.log(System.Logger.Level.WARNING, "Keeps trying to connect, since " + obstacle());
+        }
+    }
+
+    /** Has code run whenever a line has begun or an attempt has failed. The code must not wait. */
+    void listen(Runnable onChange) {
+        listeners.add(onChange);
+    }
+
+    /** Returns the present line; null if there is none. */
+    @Nullable
+    Line line() {
+        Line present = line;
+        return present != null && present.isOpen() ? present : null;
+    }
+
+    /**
+     * Waits for a line until a time of {@link System#nanoTime}.
+     *
+     * @throws Failure if the token is refused, or the connection was closed
+     */
+    Line awaitLine(long endNanos) throws ConnectException, InterruptedException {
+        while (true) {
+            int phase = changes.getPhase();
+            Line present = line();
+            if (closed) {
+                throw new Failure.Refused(RefusalReason.NOT_RUNNING, CLOSED);
+            }
+            if (present != null) {
+                return present;
+            }
+            if (isDenied()) {
+                throw new Failure.Denied(obstacle());
+            }
+            try {
+                changes.awaitAdvanceInterruptibly(phase, endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                throw new ConnectException(obstacle());
+            }
+        }
+    }
+
+    boolean isDenied() {
+        return ask(choice -> choice.isDenied(System.nanoTime()));
+    }
+
+    /** Says why calls may get no answer now. */
+    public String obstacle() {
+        Line present = line();
+        if (present == null) {
+            return "there is no connection: "
+                    + (awaitsToken ? "the supplier of tokens has not returned" : ask(HostChoice::obstacle));
+        }
+        String trouble = present.learner().trouble();
+        return "the cluster has not decided in time" + (trouble.isEmpty() ? "" : ", and the learner says: " + trouble);
+    }
+
+    /** Leaves a learner that does not serve, if there may be another. */
+    void tryAnother(Line from, String why) {
+        if (ask(choice -> choice.hasOthers(from.learner()))) {
+            from.leave(why);
+        }
+    }
+
+    /** Says that a line's learner lacks a part of the log. Returns whether the caller should ask at the next line. */
+    boolean onLack(Line at, String what) {
+        if (at.isOpen() && ask(choice -> choice.onLack(at.learner(), System.nanoTime()))) {
+            at.leave(what);
+        }
+        return !at.isOpen();
+    }
+
+    /** Returns the log that a learner has named last; unknown before the first. */
+    LogId log() {
+        return log;
+    }
+
+    void onLog(LogId named) {
+        if (named.isKnown()) {
+            log = named;
+        }
+    }
+
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    RandomGenerator secrets() {
+        return random;
+    }
+
+    URI uri(String path) {
+        return URI.create(security.scheme() + "://" + ask(HostChoice::host) + path);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        Line last = line;
+        try {
+            if (last != null) {
+                last.close(CLOSED);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        thread.interrupt();
+        tell();
+        Threads.awaitEnd(thread);
+    }
+
+    @Override
+    public String toString() {
+        return url.toString();
+    }
+}

@@ -1,0 +1,75 @@
+package io.synod.internal.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.connection.LearnerHeartbeat;
+import io.synod.internal.read.learner.Disconnection;
+import io.synod.protocol.LogId;
+import io.synod.udp.address.PeerAddress;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HostChoiceTests {
+
+    private static final long SECOND = 1_000_000_000;
+    private static final PeerAddress ONE = PeerAddress.parse("one:1");
+    private static final PeerAddress TWO = PeerAddress.parse("two:2");
+    private static final Disconnection DOWN = new Disconnection(Disconnection.BROKEN, "down");
+    private static final Disconnection WRONG_TOKEN = new Disconnection(401, "wrong token");
+
+    private static LearnerHeartbeat learner(int id, String trouble) {
+        return new LearnerHeartbeat(new LogId(1), id, 3, trouble);
+    }
+
+    private static HostChoice refusedThrice(boolean hasSupplier) {
+        HostChoice choice = new HostChoice(List.of(ONE), hasSupplier, 0);
+        choice.onConnected(0);
+        choice.onDisconnected(10 * SECOND);
+        for (int i = 0; i < 3; i++) {
+            assertThat(choice.isDenied(10 * SECOND)).isFalse();
+            var _ = choice.onFailed(WRONG_TOKEN);
+        }
+        return choice;
+    }
+
+    @Test
+    void pausesOnlyBetweenRoundsOfAllHostsAndForASecondAtMost() {
+        HostChoice choice = new HostChoice(List.of(ONE, TWO), false, 0);
+        long pause = 0;
+        for (int round = 0; round < 200; round++) {
+            assertThat(choice.host()).isEqualTo(ONE);
+            assertThat(choice.onFailed(DOWN)).isZero();
+            assertThat(choice.host()).isEqualTo(TWO);
+            pause = choice.onFailed(DOWN);
+            assertThat(pause).isBetween(1L, SECOND);
+        }
+        assertThat(pause).isEqualTo(SECOND);
+    }
+
+    @Test
+    void aFixedTokenIsDeniedAtOnceAndASuppliersAfterAMinute() {
+        assertThat(refusedThrice(false).isDenied(10 * SECOND)).isTrue();
+        assertThat(refusedThrice(true).isDenied(69 * SECOND)).isFalse();
+        assertThat(refusedThrice(true).isDenied(71 * SECOND)).isTrue();
+    }
+
+    @Test
+    void staysForAWhileIfAllLearnersHaveTrouble() {
+        HostChoice choice = new HostChoice(List.of(ONE), false, 0);
+        choice.onConnected(0);
+
+        assertThat(IntStream.range(0, 20).filter(i -> choice.leaves(learner(i % 3, "cut off"), 0))).hasSize(6);
+        assertThat(choice.leaves(learner(0, "cut off"), 3 * SECOND)).isTrue();
+        assertThat(choice.leaves(learner(0, ""), 9 * SECOND)).isFalse();
+    }
+
+    @Test
+    void aPartOfTheLogIsGoneWhenEachLearnerLacksItOrNoOtherIsReached() {
+        HostChoice choice = new HostChoice(List.of(ONE), false, 0);
+
+        assertThat(IntStream.range(0, 3).mapToObj(id -> choice.onLack(learner(id, ""), 0)))
+                .containsExactly(true, true, false);
+        assertThat(IntStream.range(0, 20).filter(_ -> choice.onLack(learner(0, ""), 60 * SECOND))).hasSize(6);
+    }
+}

@@ -1,0 +1,196 @@
+package io.synod.node.connection;
+
+import io.synod.connection.Channel;
+import io.synod.connection.Multiplexer;
+import io.synod.logging.Logger;
+import io.synod.node.access.Caller;
+import io.synod.node.access.TokenWatch;
+import io.synod.node.reading.subscription.EndingWebSocket;
+import io.synod.node.reading.subscription.SubscriberSocket;
+import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.submission.StreamCalls;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** The learner's end of one connection. It gives each channel a thread, and bounds what they take. Thread-safe. */
+public final class ApplicationConnection implements Multiplexer.End, EndingWebSocket {
+
+    private static final Logger log = Logger.of(ApplicationConnection.class);
+    private static final int MALFORMED = 1_002;
+    private static final int CALLS_AT_A_TIME_MAX = 32;
+    private static final int WAITING_CALLS_MAX = 4_096;
+
+    /** The library has two sessions, and the thread of an ended session's channel may linger for a moment. */
+    private static final int SESSIONS_MAX = 16;
+
+    /** Two sessions with a value of the largest size each, and the uploads of some snapshots, stay below this bound. */
+    private static final long BUFFERED_BYTES_MAX = 48 << 20;
+
+    private record Closing(int code, String reason) {}
+
+    private final Connections all;
+    private final Connections.Handshake handshake;
+    private final SubscriberSocket socket;
+    private final Multiplexer channels = new Multiplexer(this);
+    private final Semaphore sessions = new Semaphore(SESSIONS_MAX);
+    private final AtomicReference<@Nullable Closing> closing = new AtomicReference<>();
+    private final CountDownLatch gone = new CountDownLatch(1);
+    private volatile long heardNanos = System.nanoTime();
+
+    /** This object's monitor guards these two fields. */
+    private final ArrayDeque<Channel> waitingCalls = new ArrayDeque<>();
+    private int runningCalls;
+
+    ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
+        this.all = all;
+        this.handshake = handshake;
+        this.socket = socket;
+    }
+
+    /** Takes a binary message of the WebSocket. One thread at a time calls this method, which does not wait. */
+    public void receive(ByteBuffer message) {
+        heardNanos = System.nanoTime();
+        try {
+            if (channels.isOpen()) {
+                channels.receive(message);
+            }
+            if (channels.bufferedBytes() > BUFFERED_BYTES_MAX) {
+                end(MALFORMED, "the application sends beyond its windows, or takes no answers");
+            }
+        } catch (ProtocolException e) {
+            end(MALFORMED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Ends the connection soon. The call does not wait. */
+    public void end(SubscriptionEnd.Kind why) {
+        end(why.code(), why.end().reason());
+    }
+
+    private void end(int code, String reason) {
+        closing.compareAndSet(null, new Closing(code, reason));
+        channels.end(reason);
+    }
+
+    /** Sends until the connection ends, and then closes the WebSocket. */
+    void write() {
+        // Nothing is queued after the end, so a send that waits for the application gives it nothing new.
+        TokenWatch token = TokenWatch.start(handshake.caller(), () -> end(TokenWatch.CLOSE_CODE, TokenWatch.REASON));
+        try {
+            channels.write(socket::sendBinary);
+        } catch (IOException | IllegalStateException | InterruptedException e) {
+            log.debug("The application at {} is gone: {}", handshake, e.toString());
+        } finally {
+            token.close();
+            end(SubscriptionEnd.Kind.FAILED);
+            close(Objects.requireNonNull(closing.get()));
+            gone.countDown();
+        }
+    }
+
+    private void close(Closing how) {
+        try {
+            socket.close(how.code, how.reason);
+        } catch (IOException | IllegalStateException e) {
+            log.debug("The application at {} is gone: {}", handshake, e.toString());
+        }
+    }
+
+    @Override
+    public boolean awaitEnd(long nanos) throws InterruptedException {
+        return gone.await(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public ByteBuffer heartbeat() {
+        if (System.nanoTime() - heardNanos > all.silenceNanosMax()) {
+            end(SubscriptionEnd.Kind.SILENT);
+        }
+        return all.heartbeat().toMessage();
+    }
+
+    @Override
+    public void onHeartbeat(ByteBuffer payload) {
+        // Every message counts as a sign of life.
+    }
+
+    @Override
+    public void onOpened(Channel channel, Channel.Kind kind) {
+        if (!(kind == Channel.Kind.CALL ? takeCall(channel) : takeSession(channel))) {
+            channel.close(SubscriptionEnd.Kind.OVERLOADED.code(), "this connection has too many channels");
+        }
+    }
+
+    private boolean takeSession(Channel channel) {
+        if (!sessions.tryAcquire()) {
+            return false;
+        }
+        all.threads().execute(() -> {
+            try {
+                serve(channel, () -> all.sessionOf(channel, handshake.caller()).run());
+            } finally {
+                sessions.release();
+            }
+        });
+        return true;
+    }
+
+    private synchronized boolean takeCall(Channel channel) {
+        if (runningCalls == CALLS_AT_A_TIME_MAX) {
+            return waitingCalls.size() < WAITING_CALLS_MAX && waitingCalls.add(channel);
+        }
+        runningCalls++;
+        all.threads().execute(() -> {
+            for (Channel next = channel; next != null; next = nextCall()) {
+                answer(next);
+            }
+        });
+        return true;
+    }
+
+    private synchronized @Nullable Channel nextCall() {
+        runningCalls -= waitingCalls.isEmpty() ? 1 : 0;
+        return waitingCalls.poll();
+    }
+
+    private void answer(Channel channel) {
+        serve(channel, () -> {
+            ChannelExchange exchange = ChannelExchange.read(channel, handshake);
+            Caller caller = handshake.caller();
+            if (caller != null && !caller.isValid()) {
+                // The guard would count each call until the token's watch has noticed as a wrong try.
+                all.calls().refuse(exchange, TokenWatch.problem());
+            } else if (!exchange.isCarried()) {
+                all.calls().refuse(exchange, exchange.notCarried());
+            } else if (channel.isOpen()) {
+                all.calls().serve(exchange);
+            }
+            exchange.finish();
+        });
+    }
+
+    private interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void serve(Channel channel, Work work) {
+        try {
+            work.run();
+        } catch (IOException | InterruptedException e) {
+            channel.close(e instanceof ProtocolException ? MALFORMED : SubscriptionEnd.Kind.FAILED.code(),
+                    StreamCalls.why(e));
+        } catch (RuntimeException | Error e) {
+            // The channel's place may be lost, so the application gets a new connection.
+            log.error("The connection of the application at {} ends because of an internal error", handshake, e);
+            end(SubscriptionEnd.Kind.FAILED);
+        }
+    }
+}

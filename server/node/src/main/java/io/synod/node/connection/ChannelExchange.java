@@ -1,0 +1,174 @@
+package io.synod.node.connection;
+
+import io.synod.answer.ProblemType;
+import io.synod.connection.CallHead;
+import io.synod.connection.Channel;
+import io.synod.connection.ChannelInput;
+import io.synod.connection.ChannelOutput;
+import io.synod.connection.Multiplexer;
+import io.synod.node.http.Exchange;
+import io.synod.node.http.Request;
+import io.synod.node.problem.ProblemException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.ProtocolException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A request and its answer in a channel, so that the table of calls and its guard serve connections too. */
+public final class ChannelExchange implements Exchange {
+
+    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!-~]*)");
+
+    private final Channel channel;
+    private final Connections.Handshake handshake;
+    private final CallHead head;
+    private final String method;
+    private final String target;
+    private final InputStream body;
+    private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private int status;
+    private boolean isHandedOver;
+
+    private ChannelExchange(Channel channel, Connections.Handshake handshake, CallHead head, Matcher line) {
+        this.channel = channel;
+        this.handshake = handshake;
+        this.head = head;
+        this.method = line.group(1);
+        this.target = line.group(2);
+        this.body = new ChannelInput(channel, head.bodyBytes(), SILENCE_NANOS_MAX);
+    }
+
+    /** Waits for the head of a request. */
+    static ChannelExchange read(Channel channel, Connections.Handshake handshake)
+            throws IOException, InterruptedException {
+        CallHead head = CallHead.take(channel, SILENCE_NANOS_MAX);
+        Matcher line = LINE.matcher(head.line());
+        if (!line.matches() || head.bodyBytes() < 0) {
+            throw new ProtocolException("a request needs a method, a path and the length of its body");
+        }
+        // A call has the rights of its connection, and cannot become a WebSocket itself.
+        head.headers().remove("Upgrade");
+        head.headers().compute("Authorization", (name, own) -> handshake.authorization());
+        return new ChannelExchange(channel, handshake, head, line);
+    }
+
+    /**
+     * Returns the exchange of a call that only a connection can carry.
+     *
+     * @throws ProblemException if the request has come by plain HTTP
+     */
+    static ChannelExchange of(Request request) {
+        if (request.exchange() instanceof ChannelExchange own) {
+            return own;
+        }
+        throw ProblemException.badRequest("this call is made only within " + Multiplexer.PATH);
+    }
+
+    /** Answers with status 200, and leaves the channel open for the caller. */
+    Channel handOver() {
+        var unused = begin(HttpURLConnection.HTTP_OK, UNKNOWN_LENGTH);
+        isHandedOver = true;
+        return channel;
+    }
+
+    void finish() {
+        if (!isHandedOver) {
+            channel.close(Channel.NORMAL, "");
+        }
+    }
+
+    @Override
+    public String method() {
+        return method;
+    }
+
+    /** No path that an application calls needs an escape, so the guard and the table see the same characters. */
+    @Override
+    public String path() {
+        return target.split("\\?", 2)[0];
+    }
+
+    @Override
+    public String target() {
+        return target;
+    }
+
+    @Override
+    public String source() {
+        return handshake.source();
+    }
+
+    @Override
+    public String host() {
+        return handshake.host();
+    }
+
+    @Override
+    public @Nullable String requestHeader(String name) {
+        return head.headers().get(name);
+    }
+
+    @Override
+    public List<String> requestHeaders(String name) {
+        return Stream.ofNullable(requestHeader(name)).toList();
+    }
+
+    @Override
+    public long requestBytes() {
+        return head.bodyBytes();
+    }
+
+    @Override
+    public InputStream requestBody() {
+        return body;
+    }
+
+    @Override
+    public void setHeader(String name, String value) {
+        headers.put(name, value);
+    }
+
+    @Override
+    public @Nullable String header(String name) {
+        return headers.get(name);
+    }
+
+    @Override
+    public OutputStream begin(int newStatus, long length) {
+        status = newStatus;
+        Map<String, String> own = new TreeMap<>(headers);
+        // The other headers are for browsers and caches, and would be most of a small answer.
+        own.keySet().removeIf(name -> !name.startsWith("Synod-"));
+        channel.post(new CallHead(Integer.toString(status), method.equals("HEAD") ? 0 : length, own).toMessage());
+        return new ChannelOutput(channel);
+    }
+
+    @Override
+    public int status() {
+        return status;
+    }
+
+    @Override
+    public void passOn(Request request) {
+        throw notCarried();
+    }
+
+    /** A proxy or a port of its own may keep applications from the management calls, and a connection must too. */
+    boolean isCarried() {
+        return target.startsWith("/api/") || target.startsWith("/peer/");
+    }
+
+    ProblemException notCarried() {
+        return ProblemException.notFound(ProblemType.NOT_FOUND, "a connection carries no such call");
+    }
+}

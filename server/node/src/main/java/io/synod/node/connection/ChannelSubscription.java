@@ -1,0 +1,114 @@
+package io.synod.node.connection;
+
+import io.synod.connection.Channel;
+import io.synod.connection.ChannelEndedException;
+import io.synod.node.http.Request;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.subscription.Frames;
+import io.synod.node.reading.subscription.Subscriber;
+import io.synod.node.reading.subscription.SubscriberSocket;
+import io.synod.node.reading.subscription.Subscribers;
+import io.synod.node.reading.subscription.Subscription;
+import io.synod.node.reading.subscription.SubscriptionEnd;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Sends the frames of a {@link Subscriber} through a channel. A message of the application asks for the progress. */
+public final class ChannelSubscription implements SubscriberSocket {
+
+    private final Channel channel;
+    private final String source;
+
+    private ChannelSubscription(Channel channel, String source) {
+        this.channel = channel;
+        this.source = source;
+    }
+
+    /**
+     * Starts the subscription that a request asks for, and returns.
+     *
+     * @throws ProblemException if the query is refused
+     */
+    public static void start(Request request, Subscribers subscribers, DeliveredLog log) throws IOException {
+        ChannelExchange exchange = ChannelExchange.of(request);
+        String object = request.find("object");
+        Map<String, String[]> query = new LinkedHashMap<>(request.query());
+        if (query.remove("object") != null && (object == null || query.containsKey("stream"))) {
+            throw ProblemException.badRequest("a subscription names either streams or one object");
+        }
+        Subscription asked = subscribers.admit(query);
+        ChannelSubscription socket = new ChannelSubscription(exchange.handOver(), exchange.source());
+        subscribers.subscribe(object == null ? asked : asked.ofObject(object), socket,
+                new Frames.Binary(socket, log, Frames.TIMED_PROTOCOL), Long.MAX_VALUE, subscriber -> {
+                    socket.channel.listen(() -> socket.onNews(subscriber));
+                    socket.onNews(subscriber);
+                });
+    }
+
+    private void onNews(Subscriber subscriber) {
+        try {
+            while (channel.poll() != null) {
+                subscriber.prompt();
+            }
+        } catch (ChannelEndedException e) {
+            subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
+        }
+    }
+
+    @Override
+    public String id() {
+        return source;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    /** The heartbeats of the connection show that the application lives, so the subscriber need not ping. */
+    @Override
+    public boolean isRemote() {
+        return false;
+    }
+
+    /** The call's thread asks, and the server has chosen that thread's kind. */
+    @Override
+    public Thread.Builder sendingThread() {
+        return Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    }
+
+    @Override
+    public void sendBinary(ByteBuffer frame) throws IOException {
+        try {
+            channel.send(frame);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while sending to a subscriber");
+        }
+    }
+
+    @Override
+    public void sendText(String frame) throws IOException {
+        throw new ProtocolException("a channel carries only binary frames");
+    }
+
+    @Override
+    public void flush() {
+        // Each frame is queued at once.
+    }
+
+    @Override
+    public void ping() {
+        // See isRemote.
+    }
+
+    @Override
+    public void close(int code, String reason) {
+        channel.close(code, reason);
+    }
+}

@@ -1,0 +1,146 @@
+package io.synod.node.connection;
+
+import io.synod.answer.ProblemType;
+import io.synod.cluster.BufferSizes;
+import io.synod.connection.Channel;
+import io.synod.connection.LearnerHeartbeat;
+import io.synod.connection.Multiplexer;
+import io.synod.node.ServerNode;
+import io.synod.node.access.Caller;
+import io.synod.node.access.Rights;
+import io.synod.node.http.CallServer;
+import io.synod.node.http.Exchange;
+import io.synod.node.http.Request;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.subscription.EndingWebSocket;
+import io.synod.node.reading.subscription.SubscriberSocket;
+import io.synod.node.reading.subscription.Subscribers;
+import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.protocol.LogId;
+import io.synod.submission.concurrent.ByteBudget;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The applications that are connected to a learner, and what their connections share. Thread-safe. */
+public final class Connections implements AutoCloseable {
+
+    /** A connection takes about 200 kB while it is idle. */
+    static final int CONNECTIONS_MAX = 1_024;
+
+    /** What the handshake of a connection has shown. Each call within the connection counts as showing it again. */
+    public record Handshake(@Nullable Caller caller, @Nullable String authorization, String source, String host) {
+
+        /** The header has the token. */
+        @Override
+        public String toString() {
+            return source;
+        }
+    }
+
+    private final ServerNode node;
+    private final Supplier<CallServer> calls;
+    private final Executor threads;
+    private final long silenceNanosMax;
+    private final ByteBudget relayed = new ByteBudget(BufferSizes.ofThisHeap().of(32L << 20));
+    private final Set<ApplicationConnection> open = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosed;
+
+    /**
+     * @param calls gives the server of the node's calls, which does not exist yet when this object is made
+     * @param threads gives each task a thread at once
+     */
+    public Connections(ServerNode node, Supplier<CallServer> calls, Executor threads) {
+        this.node = node;
+        this.calls = calls;
+        this.threads = threads;
+        this.silenceNanosMax = Subscribers.silenceNanosMax(node.core().description().properties());
+    }
+
+    /**
+     * Reads a request before its connection becomes a WebSocket.
+     *
+     * @throws ProblemException if the request lacks the subprotocol, or there is no place
+     */
+    public Handshake admit(Request request) {
+        Exchange exchange = request.exchange();
+        if (exchange.requestHeaders("Sec-WebSocket-Protocol").stream().flatMap(line -> Stream.of(line.split(",")))
+                .noneMatch(protocol -> protocol.strip().equals(Multiplexer.PROTOCOL))) {
+            throw ProblemException.badRequest("this WebSocket needs the subprotocol " + Multiplexer.PROTOCOL);
+        }
+        if (isClosed) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this node is stopping");
+        }
+        if (open.size() >= CONNECTIONS_MAX) {
+            throw ProblemException.unavailable(ProblemType.OVERLOADED,
+                    CONNECTIONS_MAX + " applications are connected to this learner, and no more are taken");
+        }
+        return new Handshake(request.caller(), exchange.requestHeader("Authorization"), exchange.source(),
+                exchange.host());
+    }
+
+    /** Begins to serve a WebSocket, whose {@link SubscriberSocket#sendBinary} must not keep the buffer. */
+    public ApplicationConnection start(Handshake handshake, SubscriberSocket socket) {
+        ApplicationConnection connection = new ApplicationConnection(this, handshake, socket);
+        open.add(connection);
+        if (isClosed) {
+            connection.end(SubscriptionEnd.Kind.SERVICE_STOPS);
+        }
+        threads.execute(() -> {
+            try {
+                connection.write();
+            } finally {
+                open.remove(connection);
+            }
+        });
+        return connection;
+    }
+
+    /** Returns how many applications are connected. */
+    public int count() {
+        return open.size();
+    }
+
+    /** Returns after how many nanoseconds without a sign of life an application is let go. */
+    public long silenceNanosMax() {
+        return silenceNanosMax;
+    }
+
+    Executor threads() {
+        return threads;
+    }
+
+    CallServer calls() {
+        return calls.get();
+    }
+
+    SessionChannel sessionOf(Channel channel, @Nullable Caller caller) {
+        return new SessionChannel(channel, Rights.of(caller), node.learner(),
+                node.core().description().valueBytesMax(), relayed, threads);
+    }
+
+    LearnerHeartbeat heartbeat() {
+        DeliveredLog log = node.learner().log();
+        String trouble = Stream.of(Optional.ofNullable(log.stopped()), Optional.ofNullable(log.paused()))
+                .flatMap(Optional::stream).findFirst()
+                .orElse(node.learner().isCatchingUp() ? "it is catching up from another learner" : "");
+        return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
+                node.core().node().memberships().newest().layout().learnerIds().count(), trouble);
+    }
+
+    /** Sends all applications to other learners, and waits a little until they are told. */
+    @Override
+    public void close() {
+        isClosed = true;
+        List<ApplicationConnection> leaving = List.copyOf(open);
+        leaving.forEach(connection -> connection.end(SubscriptionEnd.Kind.SERVICE_STOPS));
+        relayed.close();
+        EndingWebSocket.awaitAll(leaving);
+    }
+}
