@@ -4,6 +4,7 @@ import io.synod.Synod;
 import io.synod.SynodException;
 import io.synod.cluster.property.PropertyNames;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,25 +18,80 @@ import org.springframework.util.ClassUtils;
 final class ClusterSettings {
 
     private static final String EMBEDDED = "io.synod.embedded.EmbeddedSynod";
+    private static final String DEADLINE = "paxos.client.deadline";
 
     private final SynodProperties properties;
+    private final ConnectionProperties connection;
+    private final @Nullable SynodTokenSupplier tokens;
     private final Environment environment;
 
-    ClusterSettings(SynodProperties properties, Environment environment) {
+    ClusterSettings(SynodProperties properties, ConnectionProperties connection, @Nullable SynodTokenSupplier tokens,
+            Environment environment) {
         this.properties = properties;
+        this.connection = connection;
+        this.tokens = tokens;
         this.environment = environment;
     }
 
-    static Synod connect(SynodConnectionDetails details) {
-        return connect(details.clusterFile(), details.properties());
+    /** Connects to the cluster that a bean names, whichever cluster the properties name. */
+    Synod connect(SynodConnectionDetails details) {
+        String url = details.url();
+        if (url == null) {
+            return connectByUdp(details.clusterFile(), details.properties());
+        }
+        if (details.clusterFile() != null || !details.properties().isEmpty()) {
+            throw new SynodException("the bean SynodConnectionDetails has a url(), and also a clusterFile() or"
+                    + " properties(); give only one of the two");
+        }
+        return urlSettings().connectByDetails(url);
     }
 
-    private static Synod connect(@Nullable Path file, Map<String, String> lines) {
-        return file == null ? Synod.connect(lines) : Synod.connect(file, lines);
-    }
-
-    /** Connects to a cluster of services. */
+    /** Connects to a cluster elsewhere. */
     Synod connect() {
+        String url = connection.url();
+        if (url == null) {
+            return connectByUdp();
+        }
+        if (properties.clusterFile() != null) {
+            throw besideUrl("synod.cluster-file");
+        }
+        if (!properties.http().isEmpty()) {
+            throw besideUrl("synod.http");
+        }
+        for (String name : paxosProperties().keySet()) {
+            if (name.startsWith("paxos.cluster.")) {
+                throw besideUrl(name);
+            }
+        }
+        return urlSettings().connectByProperties(url, properties.tokenFile(), properties.caFile());
+    }
+
+    private static SynodException besideUrl(String property) {
+        return new SynodException("synod.url (or SYNOD_URL) and " + property
+                + " each say where the log is; set only one of the two");
+    }
+
+    private UrlSettings urlSettings() {
+        return new UrlSettings(connection.deadline() != null ? connection.deadline()
+                : Binder.get(environment).bind(DEADLINE, Duration.class).orElse(null), tokens);
+    }
+
+    private Map<String, String> withDeadline(Map<String, String> lines) {
+        Map<String, String> all = new LinkedHashMap<>(lines);
+        if (connection.deadline() != null) {
+            all.put(DEADLINE, connection.deadline().toMillis() + "ms");
+        }
+        return all;
+    }
+
+    private Synod connectByUdp(@Nullable Path file, Map<String, String> lines) {
+        return file == null ? Synod.connect(withDeadline(lines)) : Synod.connect(file, withDeadline(lines));
+    }
+
+    private Synod connectByUdp() {
+        if (tokens != null) {
+            throw new SynodException("the bean SynodTokenSupplier works only with synod.url, which is not set");
+        }
         Map<String, String> lines = properties.clusterFile() == null ? paxosProperties() : new LinkedHashMap<>();
         properties.http().forEach((node, address) -> lines.put("synod.http." + node, address));
         if (properties.tokenFile() != null) {
@@ -45,18 +101,19 @@ final class ClusterSettings {
             lines.put("synod.ca-file", properties.caFile().toAbsolutePath().toString());
         }
         if (properties.clusterFile() == null && lines.isEmpty()) {
-            throw new SynodException(
-                    "no cluster is configured. Set synod.embedded.directory for a node in this process,"
-                            + " synod.embedded.in-memory=true for a node that stores nothing, synod.cluster-file for"
-                            + " a cluster of"
-                            + " services, or paxos.cluster.host=127.0.0.1 for a cluster at the usual ports"
-                            + " of this host");
+            throw new SynodException("no cluster is configured. Set synod.url to a connection string,"
+                    + " synod.embedded.directory for a node in this process, or synod.embedded.in-memory=true for a"
+                    + " node that stores nothing. To connect by UDP, set synod.cluster-file, or"
+                    + " paxos.cluster.host=127.0.0.1 for a cluster at the usual ports of this host");
         }
-        return connect(properties.clusterFile(), lines);
+        return connectByUdp(properties.clusterFile(), lines);
     }
 
     /** Starts a replica in this process. */
     Synod embed(SynodEmbeddedProperties embedded, @Nullable SslBundles bundles) {
+        if (connection.url() != null) {
+            throw besideUrl("synod.embedded.*");
+        }
         if (properties.clusterFile() != null || !properties.http().isEmpty() || properties.caFile() != null) {
             throw new SynodException("synod.embedded.* starts a replica in this process, while synod.cluster-file,"
                     + " synod.http and synod.ca-file describe a cluster elsewhere; set only one of the two");
@@ -64,7 +121,7 @@ final class ClusterSettings {
         if (!ClassUtils.isPresent(EMBEDDED, ClusterSettings.class.getClassLoader())) {
             throw new SynodException("synod.embedded.* needs the dependency io.synod:synod-embedded");
         }
-        return EmbeddedSettings.start(embedded, properties.tokenFile(), paxosProperties(), bundles);
+        return EmbeddedSettings.start(embedded, properties.tokenFile(), withDeadline(paxosProperties()), bundles);
     }
 
     private Map<String, String> paxosProperties() {

@@ -17,18 +17,19 @@ import org.springframework.core.env.Environment;
 
 /** Configures the application's connection to the cluster, with a health indicator and metrics. */
 @AutoConfiguration
-@EnableConfigurationProperties({SynodProperties.class, SynodEmbeddedProperties.class})
+@EnableConfigurationProperties({SynodProperties.class, ConnectionProperties.class, SynodEmbeddedProperties.class})
 public class SynodAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Synod synod(SynodProperties properties, SynodEmbeddedProperties embedded, Environment environment,
-            ObjectProvider<SynodConnectionDetails> details, ObjectProvider<SslBundles> bundles) {
+    Synod synod(SynodProperties properties, ConnectionProperties connection, SynodEmbeddedProperties embedded,
+            Environment environment, ObjectProvider<SynodConnectionDetails> details,
+            ObjectProvider<SynodTokenSupplier> tokens, ObjectProvider<SslBundles> bundles) {
+        ClusterSettings settings = new ClusterSettings(properties, connection, tokens.getIfAvailable(), environment);
         SynodConnectionDetails given = details.getIfAvailable();
         if (given != null) {
-            return ClusterSettings.connect(given);
+            return settings.connect(given);
         }
-        ClusterSettings settings = new ClusterSettings(properties, environment);
         return embedded.isSet() ? settings.embed(embedded, bundles.getIfAvailable()) : settings.connect();
     }
 

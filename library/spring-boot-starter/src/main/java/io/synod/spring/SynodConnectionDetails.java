@@ -11,6 +11,14 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
  */
 public interface SynodConnectionDetails extends ConnectionDetails {
 
+    /**
+     * Returns the connection string, or null if the other methods describe the cluster. If the string has no token, the
+     * application's {@link SynodTokenSupplier} is asked, if there is one.
+     */
+    default @Nullable String url() {
+        return null;
+    }
+
     /** Returns the file that describes the cluster, or null if the {@link #properties} alone describe it. */
     default @Nullable Path clusterFile() {
         return null;

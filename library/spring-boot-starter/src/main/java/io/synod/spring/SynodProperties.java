@@ -9,14 +9,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties with which an application finds its cluster.
+ * The properties with which an application finds its cluster, besides {@code synod.url}.
  *
  * @param clusterFile the file that describes the cluster, such as the file that {@code synod up} writes. The properties
  *     synod.http, synod.token-file and synod.ca-file override the lines of this file. Without a file, the application's
  *     {@code paxos.} properties describe the cluster
  * @param http the HTTP addresses of nodes, such as {@code learner-0: 10.0.0.7:8800}. By default, a node's HTTP port is
  *     its UDP port plus 1,000
- * @param tokenFile the file with the token that the application sends to services over HTTP
+ * @param tokenFile the file with the token that the application sends to services. It is read again for each
+ *     connection
  * @param caFile the file with the certificates to trust. If it is set, services are called over HTTPS
  * @param locks the properties of the lock registry
  * @param metadataStore the properties of the metadata store

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.Wait;
@@ -42,8 +43,8 @@ import tools.jackson.databind.json.JsonMapper;
  * or read values, and to see how they behave when parts of the cluster fail. Nodes have the same names as in
  * docker-compose.yml, such as {@code acceptor-0}. Each node can be killed, restarted, cut off or replaced.
  *
- * <p>HTTP ports are mapped to this host. UDP ports are not mapped, so values are submitted through a client-service,
- * which is a node that takes values over HTTP. Datagrams are encrypted and authenticated with a key that only this
+ * <p>HTTP ports are mapped to this host. UDP ports are not mapped, so the library connects by {@link #url}, and
+ * other programs submit through a client-service. Datagrams are encrypted and authenticated with a key that only this
  * cluster has, and HTTP calls need the cluster's {@link #token}. The containers run the images that the project's
  * Dockerfile builds.
  *
@@ -197,6 +198,17 @@ public final class SynodCluster implements AutoCloseable {
      */
     public String token() {
         return token;
+    }
+
+    /**
+     * Returns the connection string for {@code Synod.connect} and {@code synod.url}, with the {@link #token} and the
+     * learners. A learner's address changes when that learner is restarted, so ask again afterwards.
+     *
+     * @throws IllegalStateException if a learner has no address, because it is stopped or cut off
+     */
+    public String url() {
+        return nodes("learner").stream().map(learner -> mapped(learner).getAuthority())
+                .collect(Collectors.joining(",", "synod://" + token + "@", ""));
     }
 
     private static String sha256(String text) {

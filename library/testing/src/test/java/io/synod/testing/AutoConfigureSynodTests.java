@@ -16,7 +16,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 
 @Timeout(60)
-@SpringBootTest(classes = AutoConfigureSynodTests.Application.class, properties = "synod.cluster-file=of-production")
+@SpringBootTest(classes = AutoConfigureSynodTests.Application.class,
+        properties = {"synod.cluster-file=of-production", "synod.url=of-production"})
 @AutoConfigureSynod(members = 3)
 class AutoConfigureSynodTests {
 

@@ -2,6 +2,8 @@ package io.synod.system.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.Codec;
+import io.synod.Synod;
 import io.synod.system.support.Images;
 import io.synod.system.support.Requirement;
 import io.synod.system.support.Tags;
@@ -30,6 +32,10 @@ class ExampleIT {
             long instance = cluster.submit("an order").instance();
             cluster.awaitDelivered("learner-0", instance);
             assertThat(cluster.delivered("learner-0")).anyMatch(line -> line.contains("an order"));
+
+            try (Synod synod = Synod.connect(cluster.url())) {
+                assertThat(synod.log(Codec.TEXT).append("by URL").join().instance()).isGreaterThan(instance);
+            }
         }
     }
 }

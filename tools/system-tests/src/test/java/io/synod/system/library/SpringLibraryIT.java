@@ -14,18 +14,23 @@ import io.synod.spring.SynodMetadataStore;
 import io.synod.system.support.Await;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Tags;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.integration.channel.DirectChannel;
 import org.springframework.integration.metadata.MetadataStoreListenerAdapter;
@@ -35,6 +40,8 @@ import org.springframework.messaging.support.GenericMessage;
 /** What Spring Integration's users look for, between two processes' connections to a cluster. */
 @Tag(Tags.LIBRARY)
 @Isolated("its locks have short leases")
+@ParameterizedClass(name = "by URL: {0}")
+@ValueSource(booleans = {true, false})
 class SpringLibraryIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -45,18 +52,22 @@ class SpringLibraryIT {
 
     private static ProcessCluster cluster;
 
-    @BeforeAll
-    static void start() {
-        cluster = ProcessCluster.up(directory, "--memory", "--replicas", "1");
+    @Parameter
+    private boolean isByUrl;
+
+    @BeforeParameterizedClassInvocation
+    static void start() throws IOException {
+        cluster = ProcessCluster.up(Files.createTempDirectory(directory, "cluster"), "--memory", "--replicas", "1");
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         cluster.close();
     }
 
-    private static Synod connect() {
-        return Synod.connect(cluster.synod().data().resolve("cluster.properties"));
+    private Synod connect() {
+        return isByUrl ? Synod.connect("synod://127.0.0.1:" + cluster.httpPort("replica-0"))
+                : Synod.connect(cluster.synod().data().resolve("cluster.properties"));
     }
 
     private static LockRegistryLeaderInitiator candidate(SynodLockRegistry registry) {
