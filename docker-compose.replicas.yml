@@ -1,6 +1,7 @@
 # Three replicas, each an acceptor, a proposer and a learner in one process, a client-service, Prometheus and Grafana.
 #
 #   docker-compose -f docker-compose.replicas.yml up -d
+#   docker-compose -f docker-compose.replicas.yml run --rm -T url     prints the connection string for applications
 #
 # Otherwise as docker-compose.yml, which uses the same ports for Prometheus, Grafana and the client-service: run one of the two.
 
@@ -41,6 +42,36 @@ services:
       - client-keys:/etc/synod/client
       - http-tokens:/etc/synod/http
       - operator-token:/etc/synod/operator
+
+  # Prints the connection string for applications on this host, with a submitter's token.
+  url:
+    image: synod-client
+    profiles: [url]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        token=$$(cat /etc/synod/operator/application.token) || { echo 'run "up -d --build" first' >&2; exit 1; }
+        echo "synod://$$token@127.0.0.1:8500,127.0.0.1:8501,127.0.0.1:8502"
+    network_mode: none
+    healthcheck: {disable: true}
+    volumes: ["operator-token:/etc/synod/operator:ro"]
+
+  # Runs "synod upgrade", once all services run a new release on the volumes of an older one. There is no way back.
+  upgrade:
+    image: synod-client
+    profiles: [upgrade]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        echo "paxos.cluster.replicas=$$PAXOS_CLUSTER_REPLICAS" >> /tmp/cluster.properties
+        exec synod upgrade --cluster /tmp/cluster.properties --token-file /etc/synod/operator/operator.token "$$@"
+      - upgrade
+    environment: {<<: *environment, PAXOS_SECURITY_KEYFILE: /etc/synod/client/client.keys}
+    networks: [synod]
+    healthcheck: {disable: true}
+    volumes: ["client-keys:/etc/synod/client:ro", "operator-token:/etc/synod/operator:ro"]
 
   replica-0:
     <<: *replica

@@ -2,6 +2,7 @@
 #
 #   docker-compose up -d                    builds the images from source, and starts it
 #   docker-compose --profile load up -d     the same, with steady load (SYNOD_LOAD_PER_SECOND, 50)
+#   docker-compose run --rm -T url          prints the connection string for applications
 #   docker-compose --profile load down -v   stops it and forgets what it stored
 #
 # Works with compose 1.29 and 2. Three replicas instead: docker-compose.replicas.yml. Ports are published on the loopback
@@ -63,6 +64,38 @@ services:
       - client-keys:/etc/synod/client
       - http-tokens:/etc/synod/http
       - operator-token:/etc/synod/operator
+
+  # Prints the connection string for applications on this host, with a submitter's token.
+  url:
+    image: synod-client
+    profiles: [url]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        token=$$(cat /etc/synod/operator/application.token) || { echo 'run "up -d --build" first' >&2; exit 1; }
+        echo "synod://$$token@127.0.0.1:8800,127.0.0.1:8801,127.0.0.1:8900"
+    network_mode: none
+    healthcheck: {disable: true}
+    volumes: ["operator-token:/etc/synod/operator:ro"]
+
+  # Runs "synod upgrade", once all services run a new release on the volumes of an older one. There is no way back.
+  upgrade:
+    image: synod-client
+    profiles: [upgrade]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        echo "paxos.cluster.acceptors=$$PAXOS_CLUSTER_ACCEPTORS" >> /tmp/cluster.properties
+        echo "paxos.cluster.proposers=$$PAXOS_CLUSTER_PROPOSERS" >> /tmp/cluster.properties
+        echo "paxos.cluster.learners=$$PAXOS_CLUSTER_LEARNERS" >> /tmp/cluster.properties
+        exec synod upgrade --cluster /tmp/cluster.properties --token-file /etc/synod/operator/operator.token "$$@"
+      - upgrade
+    environment: {<<: *environment, PAXOS_SECURITY_KEYFILE: /etc/synod/client/client.keys}
+    networks: [synod]
+    healthcheck: {disable: true}
+    volumes: ["client-keys:/etc/synod/client:ro", "operator-token:/etc/synod/operator:ro"]
 
   # The roles find each other in whatever order they start.
   acceptor-0:
