@@ -1,5 +1,6 @@
 package bookings;
 
+import io.synod.DeniedException;
 import io.synod.RefusedException;
 import io.synod.SynodException;
 import java.util.Arrays;
@@ -63,8 +64,9 @@ class BookingsController {
     /** 503: certainly not done. 504: nobody knows. Either way the call may be repeated. */
     @ExceptionHandler
     ProblemDetail unavailable(SynodException failure) {
-        HttpStatus status =
-                failure instanceof RefusedException ? HttpStatus.SERVICE_UNAVAILABLE : HttpStatus.GATEWAY_TIMEOUT;
+        HttpStatus status = failure instanceof RefusedException || failure instanceof DeniedException
+                ? HttpStatus.SERVICE_UNAVAILABLE
+                : HttpStatus.GATEWAY_TIMEOUT;
         return ProblemDetail.forStatusAndDetail(status, failure.getMessage());
     }
 }

@@ -3,9 +3,12 @@ package bookings;
 import io.synod.Log;
 import io.synod.Synod;
 import io.synod.spring.JacksonCodec;
+import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A box office whose only state is the events in the log. */
@@ -13,7 +16,20 @@ import tools.jackson.databind.json.JsonMapper;
 public class BookingsServer {
 
     public static void main(String[] arguments) {
-        SpringApplication.run(BookingsServer.class, arguments);
+        application().run(arguments);
+    }
+
+    /** Returns the application, which keeps the log in its own process unless it is given a cluster. */
+    static SpringApplication application() {
+        SpringApplication application = new SpringApplication(BookingsServer.class);
+        application.addInitializers(context -> {
+            ConfigurableEnvironment environment = context.getEnvironment();
+            if (!environment.containsProperty("synod.url") && !environment.containsProperty("synod.cluster-file")) {
+                environment.getPropertySources().addLast(
+                        new MapPropertySource("embedded", Map.of("synod.embedded.directory", "bookings-data")));
+            }
+        });
+        return application;
     }
 
     @Bean

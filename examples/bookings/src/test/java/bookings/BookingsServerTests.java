@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -23,7 +22,7 @@ class BookingsServerTests {
     private Path directory;
 
     private ConfigurableApplicationContext start() {
-        return SpringApplication.run(BookingsServer.class, "--server.port=0", "--server.address=127.0.0.1",
+        return BookingsServer.application().run("--server.port=0", "--server.address=127.0.0.1",
                 "--synod.embedded.directory=" + directory, "--logging.level.root=warn",
                 "--spring.main.banner-mode=off");
     }

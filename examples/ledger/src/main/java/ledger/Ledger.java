@@ -32,10 +32,17 @@ public final class Ledger {
         }
     }
 
-    /** Keeps the accounts in a node of its own, or in the cluster whose file is the argument. */
+    private static Synod open(String[] arguments) {
+        if (arguments.length > 0) {
+            return arguments[0].contains("://") ? Synod.connect(arguments[0]) : Synod.connect(Path.of(arguments[0]));
+        }
+        String url = System.getenv("SYNOD_URL"); // unlike an argument, a variable hides the token from other users
+        return url == null ? EmbeddedSynod.open(Path.of("ledger-data")) : Synod.connect(url);
+    }
+
+    /** Keeps the accounts in the cluster that a URL or a cluster file names, or else in a node of its own. */
     public static void main(String[] arguments) {
-        try (var synod = arguments.length == 0 ? EmbeddedSynod.open(Path.of("ledger-data"))
-                : Synod.connect(Path.of(arguments[0]));
+        try (var synod = open(arguments);
                 var accounts = synod.replicate("accounts", Accounts.class, new InMemoryAccounts())) {
             long sum = accounts.call().deposit("ann", 500); // decided, run at every copy, and the result comes back
             long now = accounts.read().balance("ann"); // sees every deposit before it, by whichever process

@@ -2,6 +2,7 @@ package io.synod.system.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
 import java.io.IOException;
@@ -20,8 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tags.LIBRARY)
 class GuideIT {
 
-    /** Returns the source of the class {@code Ledger}. */
+    /** Returns the source of the class {@code Ledger}, changed as the guide says for a log without a server. */
     static String program() throws IOException {
+        return "import io.synod.embedded.EmbeddedSynod;\nimport java.nio.file.Path;\n" + programByUrl()
+                .replace(inGuide("(Synod\\.connect.*?);"), inGuide("```java\\n(EmbeddedSynod\\.open.*?)\\n"));
+    }
+
+    private static String programByUrl() throws IOException {
         return inGuide("```java\\n(.*?)```");
     }
 
@@ -83,7 +89,8 @@ class GuideIT {
     @Test
     void itsPomAndCommandWorkOnWhicheverJavaMavenRuns(@TempDir Path directory) throws Exception {
         StringBuilder dependencies = new StringBuilder();
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Program.libraries(), "*.jar")) {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Program.libraries(),
+                "{synod-client,synod-common,jspecify}-*.jar")) {
             jars.forEach(jar -> dependencies.append("""
                     <dependency><groupId>built</groupId><artifactId>%s</artifactId><version>1</version>
                     <scope>system</scope><systemPath>%s</systemPath></dependency>
@@ -92,11 +99,14 @@ class GuideIT {
         Files.writeString(directory.resolve("pom.xml"),
                 inGuide("```xml\\n(.*?)```").replace(inGuide("(<dependency>.*?</dependency>)"), dependencies));
         Files.writeString(Files.createDirectories(directory.resolve("src/main/java")).resolve("Ledger.java"),
-                program());
+                programByUrl());
         String command = inGuide("(mvn -q compile.*?)\\n") + " -Dexec.classpathScope=compile";
 
-        assertThat(run(directory, command.split(" "))).contains("500");
-        assertThat(run(directory, command.split(" "))).contains("1000");
+        String script = inGuide("(export SYNOD_URL.*?\\n)") + "exec " + command;
+        try (ProcessCluster _ = ProcessCluster.up(directory)) {
+            assertThat(run(directory, "sh", "-ec", script)).contains("500");
+            assertThat(run(directory, "sh", "-ec", script)).contains("1000");
+        }
     }
 
     private static String run(Path directory, String... command) throws Exception {
