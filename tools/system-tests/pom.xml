@@ -86,6 +86,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-example-bookings</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For the help of all commands, the torture's checker of histories, its firewall rules and its small volumes. -->
     <dependency>
       <groupId>io.synod</groupId>

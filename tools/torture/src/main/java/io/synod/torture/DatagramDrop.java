@@ -10,14 +10,22 @@ import java.util.Locale;
  */
 public final class DatagramDrop implements AutoCloseable {
 
+    private final String chain;
     private final String ports;
     private final FirewallRule rule;
 
     private DatagramDrop(String ports, List<String> matches) {
+        this.chain = "INPUT";
         this.ports = ports;
-        List<String> all = new ArrayList<>(List.of("INPUT", "-i", "lo", "-p", "udp"));
+        List<String> all = new ArrayList<>(List.of(chain, "-i", "lo", "-p", "udp"));
         all.addAll(matches);
         rule = new FirewallRule(all);
+    }
+
+    private DatagramDrop(long group) {
+        chain = "OUTPUT";
+        ports = "--gid-owner " + group;
+        rule = new FirewallRule(List.of(chain, "-p", "udp", "-m", "owner", "--gid-owner", String.valueOf(group)));
     }
 
     private DatagramDrop(List<String> ports) {
@@ -53,6 +61,11 @@ public final class DatagramDrop implements AutoCloseable {
         return new DatagramDrop(ports, all);
     }
 
+    /** Drops all datagrams that the processes with a group id send, on any interface. */
+    public static DatagramDrop sentByGroup(long group) {
+        return new DatagramDrop(group);
+    }
+
     /** Drops all datagrams to a port. */
     public static DatagramDrop to(int port) {
         return new DatagramDrop(List.of("--dport", String.valueOf(port)));
@@ -76,7 +89,7 @@ public final class DatagramDrop implements AutoCloseable {
 
     /** Returns how many datagrams were dropped by all rules for the ports of this one. */
     public long dropped() {
-        return FirewallRule.listWithCounts("INPUT").lines().filter(line -> line.contains(" " + ports + " "))
+        return FirewallRule.listWithCounts(chain).lines().filter(line -> line.contains(" " + ports + " "))
                 .mapToLong(DatagramDrop::packets).sum();
     }
 

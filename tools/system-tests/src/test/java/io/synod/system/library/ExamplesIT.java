@@ -65,15 +65,27 @@ class ExamplesIT {
     }
 
     @Test
-    void theLedgerKeepsItsBalance() throws Exception {
+    void theLedgerHasOneBalanceByClusterFileAndByUrl() throws Exception {
+        String url = Files.readString(directory.resolve("data/url")).strip();
         Path target = EXAMPLES.resolve("ledger/target");
         for (String balance : List.of("5.0", "10.0")) {
             Path out = directory.resolve("ledger-" + balance);
             Process ledger = java(out, "-cp", target.resolve("classes") + ":" + target.resolve("lib") + "/*",
-                    "ledger.Ledger", "data/cluster.properties");
+                    "ledger.Ledger", balance.equals("5.0") ? "data/cluster.properties" : url);
             assertThat(ledger.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(Files.readString(out)).isEqualTo(
                     "deposited 5.00, which made it " + balance + "; the balance is " + balance + "\n");
+        }
+    }
+
+    @Test
+    void theBookingsEmbedANodeIfTheyAreGivenNoCluster() throws IOException {
+        List<String> command = new ArrayList<>(Synod.quickJava());
+        command.addAll(List.of("-jar", ExampleLoad.bookingsJar(), "--server.address=127.0.0.1", "--server.port=0",
+                "--logging.pattern.console=%m%n"));
+        try (Program bookings = new Program(directory, command)) {
+            bookings.awaitLine("Started BookingsServer");
+            assertThat(directory.resolve("bookings-data")).isNotEmptyDirectory();
         }
     }
 

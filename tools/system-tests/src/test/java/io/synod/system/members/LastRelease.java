@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The built checkout of the last release. */
-record LastRelease(Path root) {
+public record LastRelease(Path root) {
 
     /** Returns the checkout, or skips the test if there is none. */
-    static LastRelease require(Class<?> test) {
+    public static LastRelease require(Class<?> test) {
         LastRelease release = new LastRelease(
                 Path.of(System.getenv().getOrDefault("SYNOD_LAST_RELEASE", "missing")).toAbsolutePath());
         Requirement.LAST_RELEASE.orSkip(test, Files.isDirectory(release.libraries()));

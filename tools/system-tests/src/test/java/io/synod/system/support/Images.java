@@ -32,12 +32,26 @@ public final class Images {
 
     /** Builds the images of some services, as {@code synod-acceptor} and so on; quick when nothing has changed. */
     public static void build(List<String> services) {
-        Path context = COMPILE ? Synod.root() : contextWithArchive();
+        buildIn(COMPILE ? Synod.root() : contextWithArchive(Synod.root(), Synod.archive(".tar.gz")), "latest",
+                services);
+    }
+
+    /** Builds the images of some services from the archive of another checkout, under a tag of their own. */
+    public static void buildOf(Path checkout, String tag, List<String> services) throws IOException {
+        try (Stream<Path> files = Files.list(checkout.resolve("deploy/distribution/target"))) {
+            Path archive = files.filter(file -> file.toString().matches(".*/synod-[\\d.]+tar\\.gz")).findFirst()
+                    .orElseThrow();
+            buildIn(contextWithArchive(checkout, archive), tag, services);
+        }
+    }
+
+    private static void buildIn(Path context, String tag, List<String> services) {
         // All images begin with this stage. What follows it is mostly the training of one JVM, so the images are made
         // side by side.
         dockerBuild(context, "--target", "build");
         services.parallelStream().forEach(
-                service -> dockerBuild(context, "--build-arg", "SERVICE=" + service, "--tag", "synod-" + service));
+                service -> dockerBuild(context, "--build-arg", "SERVICE=" + service, "--tag",
+                        "synod-" + service + ":" + tag));
     }
 
     private static void dockerBuild(Path context, String... options) {
@@ -48,13 +62,11 @@ public final class Images {
         assertThat(build.exit()).as("%s: %s", command, build.output()).isZero();
     }
 
-    private static Path contextWithArchive() {
-        Path root = Synod.root();
-        Path context = root.resolve("tools/system-tests/target/image-context");
+    private static Path contextWithArchive(Path root, Path archive) {
+        Path context = Synod.root().resolve("tools/system-tests/target/image-context");
         try (Stream<Path> scripts = Files.list(root.resolve("deploy/docker"))) {
             FileSystemUtils.deleteRecursively(context);
-            for (Path file : Stream.concat(scripts, Stream.of(root.resolve("Dockerfile"), Synod.archive(".tar.gz")))
-                    .toList()) {
+            for (Path file : Stream.concat(scripts, Stream.of(root.resolve("Dockerfile"), archive)).toList()) {
                 Path copy = context.resolve(root.relativize(file));
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);

@@ -29,6 +29,9 @@ public enum Requirement {
     TYPESCRIPT("Node 20, and 'npm ci && npm run check' in clients/typescript since its last change"),
     /** The command {@code openssl}. */
     OPENSSL("the command openssl"),
+    /** The command {@code nginx}, with its module for TLS. */
+    NGINX("the command nginx"),
+
     /** The server of PostgreSQL, and {@code psql}. */
     POSTGRESQL("PostgreSQL's initdb, pg_ctl and psql, on the path or from Debian's package postgresql"),
     /** A JDK of the oldest version that applications may have. */
