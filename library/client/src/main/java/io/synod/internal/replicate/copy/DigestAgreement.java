@@ -94,6 +94,11 @@ final class DigestAgreement {
         return !others.isEmpty();
     }
 
+    /** Returns how many other copies may run. */
+    int countOthers() {
+        return others.size();
+    }
+
     /** Returns whether an instance picks this copy among all but one. Copies that know the same copies pick one. */
     boolean picks(long instance, long apart) {
         List<Long> rest = others.stream().filter(other -> other != apart).toList();

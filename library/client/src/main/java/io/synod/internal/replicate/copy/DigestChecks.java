@@ -26,6 +26,16 @@ final class DigestChecks {
     /** While commands run, copies are compared after so long, or up to half of it later. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /**
+     * Each copy writes a report at each check. A trickle of commands, such as the renewals of a lease, is therefore
+     * compared only after so many commands or intervals.
+     */
+    private static final int TRICKLE_COMMANDS = 100;
+    private static final int TRICKLE_INTERVALS = 60;
+
+    /** So many checks of a copy do not wait for more commands. Their reports also tell the copies of each other. */
+    private static final int PROMPT_CHECKS = 5;
+
     /** After this time, a copy that is being called has its large state compared all the same. */
     private static final long UNCOMPARED_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
@@ -39,7 +49,8 @@ final class DigestChecks {
 
     private long comparedNanos;
     private long checkedNanos;
-    private boolean hasCommands;
+    private long uncheckedCommands;
+    private int promptChecksLeft = PROMPT_CHECKS;
     private boolean isWanted;
     private boolean isStateWanted;
     private boolean isAsked;
@@ -86,7 +97,7 @@ final class DigestChecks {
 
     /** Says that the state has changed. */
     void onCommand() {
-        hasCommands = true;
+        uncheckedCommands++;
     }
 
     /** Says that a command has thrown; returns whether a check is due for it. */
@@ -147,7 +158,8 @@ final class DigestChecks {
         }
         isStateWanted &= !withState;
         isWanted = isStateWanted;
-        hasCommands = false;
+        uncheckedCommands = 0;
+        promptChecksLeft = Math.max(0, promptChecksLeft - 1);
         checkedNanos = parts.nowNanos();
         onRestart();
         return true;
@@ -211,7 +223,12 @@ final class DigestChecks {
     /** Ends the checks that are complete or overdue. Returns the instance at which this copy is wrong; 0 if at none. */
     long judge(long nowNanos) {
         turns.tick(nowNanos);
+        int others = parts.agreement().countOthers();
         DigestAgreement.Verdict verdict = parts.agreement().judge(nowNanos);
+        if (parts.agreement().countOthers() < others) {
+            // The silent copy may only have lost its report, and no exception waits for it until it reports again.
+            promptChecksLeft = PROMPT_CHECKS;
+        }
         verdict.right().forEach(instance -> schedule.onVerdict(instance, true));
         if (verdict.wrongAt() == 0 && !verdict.right().isEmpty()) {
             parts.held().release(verdict.right().getLast());
@@ -227,6 +244,7 @@ final class DigestChecks {
 
     /** Gives up all checks and all that waits for them, because the copy stops or loads another state. */
     void abandon(Failure why) {
+        promptChecksLeft = PROMPT_CHECKS;
         parts.agreement().abandon();
         parts.held().abandon(why);
         schedule.abandon();
@@ -246,13 +264,17 @@ final class DigestChecks {
         }
         schedule.lookIfOwed(nowNanos);
         boolean stores = schedule.isDue(nowNanos) && machine.isWhole() && isTurnToStore(nowNanos);
-        if (stores || isWanted || parts.agreement().needsCheck()
-                || hasCommands && nowNanos - checkedNanos > intervalNanos) {
+        if (stores || isWanted || parts.agreement().needsCheck() || areCommandsDue(nowNanos)) {
             isAsked = true;
             askedNanos = nowNanos;
             hasYielded = false;
             parts.submit(new Notice.Check(isStateWanted, stores));
         }
+    }
+
+    private boolean areCommandsDue(long nowNanos) {
+        boolean isTrickle = promptChecksLeft == 0 && uncheckedCommands < TRICKLE_COMMANDS;
+        return uncheckedCommands > 0 && nowNanos - checkedNanos > intervalNanos * (isTrickle ? TRICKLE_INTERVALS : 1);
     }
 
     private boolean isTurnToStore(long nowNanos) {

@@ -82,6 +82,43 @@ class CopyMachineTests {
         return other;
     }
 
+    /** Runs so many commands every three seconds, and returns how many digests the first copy reports meanwhile. */
+    private long reportsDuring(int seconds, int commands) {
+        one.effects.clear();
+        for (int passed = 0; passed < seconds; passed += 3) {
+            for (int i = 0; i < commands; i++) {
+                one.command(Counter::add);
+            }
+            copies.passSeconds(3);
+        }
+        return one.effects(CopyEffect.Submit.class).stream().filter(it -> it.notice() instanceof Notice.Report).count();
+    }
+
+    @Test
+    void aTrickleOfCommandsIsComparedOnlyEveryFewMinutes() {
+        var _ = startOther(new First());
+
+        assertThat(reportsDuring(45, 1)).as("at first").isGreaterThanOrEqualTo(4);
+        assertThat(reportsDuring(900, 1)).as("later").isBetween(2L, 6L);
+        assertThat(reportsDuring(30, 100)).as("under load").isGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void aTrickleDelaysNoCheckOfANewCopyOrAnExceptionOrASilentCopy() {
+        var _ = reportsDuring(60, 1);
+        OneThreadCopies.Copy<Counter> standby = copies.start(Counter.class, new First());
+        assertThat(reportsDuring(45, 1)).as("with a new copy").isGreaterThanOrEqualTo(4);
+        assertThat(reportsDuring(30, 1)).isLessThanOrEqualTo(1);
+
+        state.isBroken = true;
+        assertThat(reportsDuring(3, 1)).as("after an exception").isPositive();
+        assertThat(one.effects).contains(new CopyEffect.SkipEvents("it differed from the other copies"));
+        assertThat(reportsDuring(45, 1)).as("after loading another state").isGreaterThanOrEqualTo(4);
+
+        standby.stop();
+        assertThat(reportsDuring(3, 100) + reportsDuring(45, 1)).as("with a silent copy").isGreaterThanOrEqualTo(4);
+    }
+
     @Test
     void aTimerFiresInAQuietLog() {
         assertThat(one.machine.isReady()).isTrue();
