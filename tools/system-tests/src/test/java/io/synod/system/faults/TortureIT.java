@@ -7,6 +7,7 @@ import io.synod.system.support.Tags;
 import io.synod.torture.client.Client;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +54,10 @@ class TortureIT {
         assertThat(result.out()).contains("seed " + seed + ": nothing went wrong").containsPattern("faults +[1-9]")
                 .containsPattern("lock +[1-9]").containsPattern("erasures +[1-9]")
                 .containsPattern("every learner .* [1-9][0-9,]* read as erased");
+        assertThat(result.out()).containsPattern("url writes +[1-9][0-9,]* acknowledged");
+        for (String door : List.of("reads", "follows", "consumer", "register", "lock")) {
+            assertThat(result.out()).containsPattern("url " + door + " +[1-9]");
+        }
         for (Client client : Client.values()) {
             boolean takesPart = !shape.equals("embedded") && client.obstacle(Synod.root()) == null;
             assertThat(result.out()).containsPattern(

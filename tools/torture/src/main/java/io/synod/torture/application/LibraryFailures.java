@@ -1,6 +1,7 @@
 package io.synod.torture.application;
 
 import io.synod.ConflictException;
+import io.synod.DeniedException;
 import io.synod.LogGoneException;
 import io.synod.RefusedException;
 import io.synod.SynodException;
@@ -38,6 +39,7 @@ final class LibraryFailures {
                 case UNAVAILABLE, CLOSED -> Kind.REFUSED;
                 case TOO_LARGE, KEY_OF_ANOTHER_VALUE -> Kind.WRONG;
             };
+            case DeniedException _ -> Kind.WRONG;
             case SynodException _ -> Kind.UNKNOWN;
             default -> Kind.WRONG;
         };

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the doors that a cluster's shape has, and runs them all at once. One thread uses this class. */
 public final class Doors implements AutoCloseable {
@@ -51,6 +52,7 @@ public final class Doors implements AutoCloseable {
     private final AtomicReference<Runnable> askLastHolder = new AtomicReference<>(() -> {});
     private final User wholeReader;
     private final WholeLogDoor wholeLog;
+    private @Nullable Balancer balancer;
     private int applications;
 
     /** Starts nothing yet. */
@@ -84,6 +86,10 @@ public final class Doors implements AutoCloseable {
             addApplication("member", i, ApplicationHost.inMember(context.endpoints, i));
         }
         drivers.forEach(this::addClient);
+        balancer = new Balancer(context.endpoints);
+        LocalApplication byUrl = new LocalApplication(Synod.connect(balancer.url()));
+        connections.add(byUrl);
+        addApplication("url", 0, () -> byUrl, true, true);
         start();
     }
 
@@ -115,15 +121,19 @@ public final class Doors implements AutoCloseable {
     }
 
     private void addApplication(String kind, int index, ApplicationHost host) {
+        addApplication(kind, index, host, applications < CONSUMER_READERS, applications % 2 == 1);
+    }
+
+    /** @param restarts whether the application closes its copies now and then */
+    private void addApplication(String kind, int index, ApplicationHost host, boolean consumes, boolean restarts) {
         int turn = applications++;
         String name = kind + "-" + index;
         add(kind + " writes", name, user -> new WriteDoor(user, new LibraryWrites(host, true)));
         addLibraryReaders(kind, name, turn, host);
-        if (turn < CONSUMER_READERS) {
+        if (consumes) {
             add(kind + " consumer", name + "-consumer",
                     user -> new ConsumerDoor(user, host, consumerGeneration, consumerReaders));
         }
-        boolean restarts = turn % 2 == 1;
         add(kind + " register", name + "-register", user -> new RegisterDoor(user, host, new Restarts(restarts)));
         add(kind + " lock", name + "-lock", user -> new LockDoor(user, host, new Restarts(restarts), askLastHolder));
     }
@@ -210,5 +220,8 @@ public final class Doors implements AutoCloseable {
     public void close() {
         threads.forEach(DoorThread::interrupt);
         connections.forEach(LocalApplication::close);
+        if (balancer != null) {
+            balancer.close();
+        }
     }
 }
