@@ -90,6 +90,16 @@ final class HostChoice {
         return failures.size() == hosts.size() && attempts > 2;
     }
 
+    /** Returns whether every host has failed, and none for the token, about which {@link #isDenied} decides. */
+    boolean isUnreachable() {
+        return hasTriedAll() && failures.values().stream().noneMatch(HostChoice::refusesToken);
+    }
+
+    /** Returns whether any host has ever been connected. */
+    boolean wasConnected() {
+        return wasConnected;
+    }
+
     /** Returns why no host is connected. */
     String obstacle() {
         return failures.isEmpty() ? host() + " has not answered yet"

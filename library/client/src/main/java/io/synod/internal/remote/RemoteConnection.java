@@ -147,7 +147,9 @@ public final class RemoteConnection implements AutoCloseable {
     /** Shortens a refusal to its cause, and says what to do about those that a wrong URL or proxy gives. */
     private static Disconnection explained(PeerAddress host, Disconnection refusal) {
         if (refusal.code() == Disconnection.BROKEN) {
-            return refusal;
+            return !refusal.reason().contains("PKIX path building failed") ? refusal
+                    : new Disconnection(refusal.code(), host + " has a certificate that is not trusted; ?ca=FILE in the"
+                            + " connection string names the authority to trust");
         }
         String text = refusal.reason();
         String detail = ProblemDetails
@@ -242,6 +244,28 @@ public final class RemoteConnection implements AutoCloseable {
             } catch (TimeoutException e) {
                 throw new ConnectException(obstacle());
             }
+        }
+    }
+
+    /**
+     * Waits until a learner has accepted the connection, for a caller that gives up once every host has failed.
+     *
+     * @throws Failure.Denied if the token is refused
+     */
+    public void awaitFirstLine() throws ConnectException, InterruptedException {
+        while (true) {
+            int phase = changes.getPhase();
+            boolean isOver = closed || ask(HostChoice::isUnreachable);
+            if (ask(HostChoice::wasConnected)) {
+                return;
+            }
+            if (isDenied()) {
+                throw new Failure.Denied(ask(HostChoice::obstacle));
+            }
+            if (isOver) {
+                throw new ConnectException(ask(HostChoice::obstacle));
+            }
+            changes.awaitAdvanceInterruptibly(phase);
         }
     }
 

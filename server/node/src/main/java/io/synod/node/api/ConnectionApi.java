@@ -36,10 +36,13 @@ public final class ConnectionApi {
                     .limitedBy(request -> request.rights().requireRead(request.query()))
                     .handledBy(served -> request -> ChannelSubscription.start(request, served.subscribers(),
                             served.learner().log())),
-            call("/peer/extent", "readExtent", "The log's id, and its first and last instance here").revealsNoNames()
+            call("/peer/extent", "readExtent",
+                    "The log's id, its first and last instance here, and the limit on values")
+                    .revealsNoNames()
                     .handledBy(served -> request -> {
                         DeliveredLog log = served.learner().log();
-                        request.bytes(longs(log.logId().value(), log.first(), log.last()));
+                        request.bytes(longs(log.logId().value(), log.first(), log.last(),
+                                served.node().core().description().valueBytesMax()));
                     }),
             call("/peer/newest", "findNewestCheckpoint", "The newest checkpoint of a name that any learner has")
                     .parameter(text(QUERY, "name", "The name of the checkpoint").required())
