@@ -27,6 +27,7 @@ import io.synod.cli.members.MembersCommand;
 import io.synod.cli.members.UpgradeCommand;
 import io.synod.cli.recovery.RecoverCommand;
 import io.synod.cli.recovery.RestoreCommand;
+import io.synod.cli.remote.AccessOption;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.site.InitCommand;
@@ -42,6 +43,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -131,7 +133,11 @@ public final class SynodCommand implements Runnable {
         CommandLine commandLine = new CommandLine(new SynodCommand());
         commands.forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((failure, command, parsed) -> reportFailure(failure, command));
-        commandLine.setParameterExceptionHandler((mistake, args) -> reportMistake(mistake));
+        commandLine.setParameterExceptionHandler((mistake, args) -> reportMistake(mistake, args));
+        commandLine.setExecutionStrategy(parsed -> {
+            parsed.subcommands().forEach(AccessOption::tellIfVariableIsUnused);
+            return new CommandLine.RunLast().execute(parsed);
+        });
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         describeExitStatuses(commandLine);
         commandLine.getSubcommands().values().forEach(command -> hideStandardOptions(command.getCommandSpec()));
@@ -141,11 +147,11 @@ public final class SynodCommand implements Runnable {
     private static int reportFailure(Exception failure, CommandLine command) {
         PrintWriter err = command.getErr();
         if (failure instanceof CommandFailure known) {
-            err.println("synod: " + known.getMessage());
+            report(known.getMessage(), err);
             return known.status().code();
         }
         if (failure instanceof ConfigurationException wrong) {
-            err.println("synod: " + wrong.getMessage());
+            report(wrong.getMessage(), err);
             return ExitStatus.USAGE.code();
         }
         if (failure instanceof IOException io) {
@@ -156,8 +162,8 @@ public final class SynodCommand implements Runnable {
         }
         if (failure instanceof Failure || failure instanceof IncompatibleNodeException
                 || failure instanceof LoopUnavailableException) {
-            err.println("synod: " + failure.getMessage());
-            return ExitStatus.FAILED.code();
+            report(failure.getMessage(), err);
+            return (failure instanceof Failure.Denied ? ExitStatus.REFUSED : ExitStatus.FAILED).code();
         }
         // Whatever comes here is a defect of this program, and no state of a cluster.
         err.println("synod: " + failure);
@@ -170,15 +176,25 @@ public final class SynodCommand implements Runnable {
         if ("Broken pipe".equals(failure.getMessage())) {
             return ExitStatus.OUTPUT_CLOSED.code();
         }
-        err.println("synod: " + CommandFailure.text(failure));
+        report(CommandFailure.text(failure), err);
         return ExitStatus.FAILED.code();
     }
 
-    private static int reportMistake(ParameterException mistake) {
+    /** A message may quote a connection string that was given in the wrong place, even as a path with one slash. */
+    private static void report(@Nullable String message, PrintWriter err) {
+        err.println("synod: " + String.valueOf(message).replaceAll("(synods?:/++)(?!\\[TOKEN@)\\S*@", "$1TOKEN@"));
+    }
+
+    private static int reportMistake(ParameterException mistake, String[] args) {
         CommandLine command = mistake.getCommandLine();
-        command.getErr().println("synod: "
-                + (mistake instanceof UnmatchedArgumentException unmatched ? unmatched(unmatched)
-                        : mistake.getMessage()));
+        if (AccessOption.needsClusterFile(command.getCommandSpec())
+                && Arrays.stream(args).anyMatch(word -> word.split("=", 2)[0].equals(AccessOption.URL))) {
+            report(command.getCommandName() + " needs the cluster file, and takes no " + AccessOption.URL
+                    + "; give --cluster FILE or --data DIR", command.getErr());
+            return ExitStatus.USAGE.code();
+        }
+        report(mistake instanceof UnmatchedArgumentException unmatched ? unmatched(unmatched) : mistake.getMessage(),
+                command.getErr());
         command.getErr().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return ExitStatus.USAGE.code();
     }
@@ -186,7 +202,7 @@ public final class SynodCommand implements Runnable {
     /** Says what is not understood, and what may be meant. */
     private static String unmatched(UnmatchedArgumentException mistake) {
         CommandLine command = mistake.getCommandLine();
-        String typed = mistake.getUnmatched().getFirst().replaceFirst("=.*", "");
+        String typed = mistake.getUnmatched().getFirst().replaceFirst("^([^:=]*)=.*", "$1");
         boolean asCommand = !command.getSubcommands().isEmpty() && !typed.startsWith("-");
         String near = NearestName.among(
                 asCommand ? command.getSubcommands().keySet() : command.getCommandSpec().optionsMap().keySet(), typed);

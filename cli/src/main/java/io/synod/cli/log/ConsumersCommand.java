@@ -3,13 +3,15 @@ package io.synod.cli.log;
 import io.synod.answer.ConsumerList;
 import io.synod.answer.ConsumerStatus;
 import io.synod.answer.ValuePage;
-import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
+import io.synod.cli.remote.LogExtent;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.TextTable;
-import io.synod.cluster.ClusterFile;
+import io.synod.cluster.TimeGate;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import java.io.IOException;
@@ -55,7 +57,7 @@ public final class ConsumersCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "list|set|delete", description = "What to do. Default: list.")
     private Action action = Action.LIST;
@@ -80,37 +82,44 @@ public final class ConsumersCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         String consumer = name;
-        if (consumer == null) {
-            print(get(cluster.read(), "/api/consumers"), out);
-        } else {
-            out.println(change(consumer));
+        try (ClusterAccess access = consumer == null ? cluster.open() : cluster.openToWrite()) {
+            if (consumer == null) {
+                print(get(access.learner(null), "/api/consumers"), out);
+            } else {
+                out.println(change(consumer, access));
+            }
         }
         out.flush();
         return ExitStatus.OK.code();
     }
 
-    private JsonCalls.Answer get(ClusterFile file, String path) {
-        JsonCalls learner = new JsonCalls(cluster.roster(file).learner(null), cluster.calls(file));
+    private static JsonCalls.Answer get(JsonCalls learner, String path) {
+        return requireOk(learner, ask(learner, path));
+    }
+
+    private static JsonCalls.Answer ask(JsonCalls learner, String path) {
         try {
-            JsonCalls.Answer answer = learner.get(path, ANSWER_MAX);
-            if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                throw new CommandFailure(ExitStatus.REFUSED,
-                        learner.name() + " runs a version without consumers: upgrade all servers");
-            }
-            if (!answer.isOk()) {
-                throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE
-                        : TrimCommand.status(answer.status()), answer.problem());
-            }
-            return answer;
+            return learner.get(path, ANSWER_MAX);
         } catch (IOException e) {
             throw learner.unreachable(e);
         }
     }
 
-    private String change(String consumer) throws InterruptedException {
-        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
-        LogPosition to = position == null ? LogPosition.NOWHERE : placeOf(position, file);
-        try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
+    private static JsonCalls.Answer requireOk(JsonCalls learner, JsonCalls.Answer answer) {
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+            throw new CommandFailure(ExitStatus.REFUSED,
+                    learner.name() + " runs a version without consumers: upgrade all servers");
+        }
+        if (!answer.isOk()) {
+            throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE
+                    : TrimCommand.status(answer.status()), answer.problem());
+        }
+        return answer;
+    }
+
+    private String change(String consumer, ClusterAccess access) throws InterruptedException {
+        LogPosition to = position == null ? LogPosition.NOWHERE : placeOf(position, access.learner(null));
+        try (StreamClient client = new StreamClient(access)) {
             LogPosition from = client.positionOf(consumer);
             if (from.isNowhere() && to.isNowhere()) {
                 throw new CommandFailure(ExitStatus.REFUSED, "there is no consumer '" + consumer + "'");
@@ -122,12 +131,33 @@ public final class ConsumersCommand implements Callable<Integer> {
     }
 
     /** A learner resolves the words and the time, and refuses what it has not retained. */
-    private LogPosition placeOf(String text, ClusterFile file) {
-        ValuePage page = get(file, "/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8))
-                .as(ValuePage.class);
+    private static LogPosition placeOf(String text, JsonCalls learner) {
+        JsonCalls.Answer answer =
+                ask(learner, "/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
+        if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            return placeWithoutReading(text, learner);
+        }
+        ValuePage page = requireOk(learner, answer).as(ValuePage.class);
         return text.matches("\\d+(:\\d+)?") ? StreamClient.place("POSITION", text)
                 : new LogPosition(
                         page.values().isEmpty() ? page.lastInstance() + 1 : page.values().getFirst().instance(), 0);
+    }
+
+    /** A limited token may not read the whole log, but may ask where the log begins and ends. */
+    private static LogPosition placeWithoutReading(String text, JsonCalls learner) {
+        if (text.equals("latest")) {
+            return LogPosition.atStartOf(get(learner, "/api/position").body().path("instance").asLong() + 1);
+        }
+        if (TimeGate.at(text) != null) {
+            throw new CommandFailure(ExitStatus.REFUSED, "a limited token may not search the whole log for a time;"
+                    + " 'synod tail --stream NAME --from TIME --limit 1' prints a position to use");
+        }
+        LogPosition first = LogPosition.atStartOf(LogExtent.at(learner).firstInstance());
+        LogPosition place = text.equals("earliest") ? first : StreamClient.place("POSITION", text);
+        if (place.isBefore(first)) {
+            throw new CommandFailure(ExitStatus.GONE, place + " is no longer retained; the log begins at " + first);
+        }
+        return place;
     }
 
     private void print(JsonCalls.Answer listing, PrintWriter out) {

@@ -1,21 +1,17 @@
 package io.synod.cli.log;
 
 import io.synod.answer.ErasurePreview;
-import io.synod.cli.cluster.DataDirectory;
-import io.synod.cli.remote.ClusterOption;
-import io.synod.cli.remote.NodeResponse;
-import io.synod.cli.remote.Roster;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
-import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
-import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -58,7 +54,7 @@ public final class EraseCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(arity = "0..1", paramLabel = "STREAM", description = "The name of one stream; not a prefix.")
     private @Nullable String stream;
@@ -86,13 +82,13 @@ public final class EraseCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Bound bound = bound();
         requireArguments(bound);
-        ClusterFile file = cluster.read();
-        Roster roster = cluster.roster(file);
-        // This call explains a cluster that has no learner to ask.
-        var _ = roster.learner(null);
-        ErasureClient calls = new ErasureClient(
-                Learners.at(cluster.calls(file), roster.learners().stream().map(NodeResponse::http).toList()));
-        ErasureReach reach = new ErasureReach(roster, cluster.calls(file));
+        try (ClusterAccess access = cluster.open()) {
+            erase(bound, new ErasureClient(access.learners()), new ErasureReach(access));
+        }
+        return ExitStatus.OK.code();
+    }
+
+    private void erase(Bound bound, ErasureClient calls, ErasureReach reach) throws InterruptedException {
         ErasurePreview preview = stream == null ? null : reach.preview(stream, bound.position);
         ErasureState begun;
         try {
@@ -107,15 +103,13 @@ public final class EraseCommand implements Callable<Integer> {
         if (stream != null && !ErasureReach.otherStreams(preview).isEmpty()) {
             tell(shown(ErasureReach.otherStreams(preview)));
         }
-        reach.remains(cluster.isRemote() ? null : DataDirectory.of(cluster.directory()))
-                .forEach(line -> tell("warning: " + shown(line)));
+        reach.remains().forEach(line -> tell("warning: " + shown(line)));
         ErasureState last = waits && !begun.isComplete() ? await(calls, begun) : begun;
         print(last, begun.found());
         if (waits && !last.isComplete()) {
             throw new CommandFailure(ExitStatus.UNKNOWN, "after " + timeoutSeconds + " s, " + last
                     + ". A member that is down finishes when it returns; 'synod erase --wait' waits again");
         }
-        return ExitStatus.OK.code();
     }
 
     private Bound bound() {
@@ -131,7 +125,7 @@ public final class EraseCommand implements Callable<Integer> {
                 new LogPosition(Long.parseLong(parts.group(2)), Integer.parseInt(parts.group(3))));
     }
 
-    private void requireArguments(Bound bound) {
+    private void requireArguments(Bound bound) throws InterruptedException {
         Ranges.atLeast("--timeout", timeoutSeconds, 0);
         if (!waits && spec.commandLine().getParseResult().hasMatchedOption("--timeout")) {
             throw new CommandFailure(ExitStatus.USAGE, "--timeout needs --wait");
@@ -154,11 +148,9 @@ public final class EraseCommand implements Callable<Integer> {
     }
 
     /** The request for a confirmation does not depend on a cluster that answers. */
-    private String otherStreams(String name, Bound bound) {
-        try {
-            ClusterFile file = cluster.read();
-            String others = ErasureReach.otherStreams(
-                    new ErasureReach(cluster.roster(file), cluster.calls(file)).preview(name, bound.position));
+    private String otherStreams(String name, Bound bound) throws InterruptedException {
+        try (ClusterAccess access = cluster.open()) {
+            String others = ErasureReach.otherStreams(new ErasureReach(access).preview(name, bound.position));
             return others.isEmpty() ? "" : "; " + shown(others);
         } catch (CommandFailure | ConfigurationException _) {
             return "";

@@ -3,15 +3,14 @@ package io.synod.cli.log;
 import io.synod.answer.ErasurePreview;
 import io.synod.answer.ErasureRemains;
 import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
-import io.synod.cli.remote.NodeResponse;
-import io.synod.cli.remote.Roster;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +27,10 @@ final class ErasureReach {
     private static final Duration REMAINS_MAX = Duration.ofSeconds(3);
     private static final int STREAMS_NAMED_MAX = 20;
 
-    private final Roster roster;
-    private final ServiceCalls calls;
+    private final ClusterAccess access;
 
-    ErasureReach(Roster roster, ServiceCalls calls) {
-        this.roster = roster;
-        this.calls = calls;
+    ErasureReach(ClusterAccess access) {
+        this.access = access;
     }
 
     /** Asks what an erasure would remove; null if no learner says. */
@@ -41,8 +38,8 @@ final class ErasureReach {
     ErasurePreview preview(String stream, @Nullable LogPosition upTo) {
         String path = "/api/erasures/preview?stream=" + URLEncoder.encode(stream, StandardCharsets.UTF_8)
                 + (upTo == null ? "" : "&upTo=" + upTo);
-        for (NodeResponse learner : roster.learners()) {
-            ErasurePreview preview = learner.hasView() ? ask(learner, path, PREVIEW_MAX, ErasurePreview.class) : null;
+        for (JsonCalls learner : access.answeringLearners()) {
+            ErasurePreview preview = ask(learner, path, PREVIEW_MAX, ErasurePreview.class);
             if (preview != null) {
                 return preview;
             }
@@ -66,24 +63,35 @@ final class ErasureReach {
                 + (all.size() > STREAMS_NAMED_MAX ? ", and more" : "");
     }
 
-    /**
-     * Returns a sentence for each kind of copy that may keep erased data.
-     *
-     * @param local the directory of a cluster that was started here; otherwise null
-     */
-    List<String> remains(@Nullable DataDirectory local) {
-        List<NodeResponse> members =
-                roster.members().stream().filter(member -> member.node().type() != NodeType.PROPOSER).toList();
+    /** Returns a sentence for each kind of copy that may keep erased data. */
+    List<String> remains() {
+        ClusterAccess.Direct direct = access.direct();
+        if (direct == null) {
+            JsonCalls learner = access.learner(null);
+            List<String> lines = remainsAt(List.of(new Asked("the learner at " + learner, learner)), null);
+            lines.add("only one member was asked whether it has set data aside; 'synod erase --wait' with the cluster"
+                    + " file asks all");
+            return lines;
+        }
+        return remainsAt(direct.roster().members().stream().filter(member -> member.node().type() != NodeType.PROPOSER)
+                .map(member -> new Asked(member.node().toString(), new JsonCalls(member, direct.calls()))).toList(),
+                direct.directory());
+    }
+
+    private record Asked(String name, JsonCalls calls) {}
+
+    /** @param local the directory of a cluster that was started here; otherwise null */
+    private static List<String> remainsAt(List<Asked> members, @Nullable Path local) {
         List<CompletableFuture<@Nullable ErasureRemains>> answers = members.stream()
                 .map(member -> CompletableFuture.<@Nullable ErasureRemains>supplyAsync(
-                        () -> ask(member, "/api/erasures/remains", REMAINS_MAX, ErasureRemains.class),
+                        () -> ask(member.calls, "/api/erasures/remains", REMAINS_MAX, ErasureRemains.class),
                         Thread::startVirtualThread))
                 .toList();
         List<String> lines = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         SortedSet<String> checkpoints = new TreeSet<>();
         for (int at = 0; at < members.size(); at++) {
-            String member = members.get(at).node().toString();
+            String member = members.get(at).name;
             ErasureRemains remains = answers.get(at).join();
             if (remains == null) {
                 silent.add(member);
@@ -94,7 +102,7 @@ final class ErasureReach {
         }
         try {
             if (local != null) {
-                local.setAside().forEach(folder -> lines.add(setAside(folder.toString())));
+                DataDirectory.of(local).setAside().forEach(folder -> lines.add(setAside(folder.toString())));
             }
         } catch (IOException e) {
             lines.add("the search for folders that were set aside has failed: " + e);
@@ -113,9 +121,9 @@ final class ErasureReach {
         return "the folder " + folder + " was set aside, and may still have erased values until you delete it";
     }
 
-    private <T extends Record> @Nullable T ask(NodeResponse member, String path, Duration wait, Class<T> type) {
+    private static <T extends Record> @Nullable T ask(JsonCalls member, String path, Duration wait, Class<T> type) {
         try {
-            JsonCalls.Answer answer = new JsonCalls(member, calls).get(path, wait);
+            JsonCalls.Answer answer = member.get(path, wait);
             return answer.isOk() ? answer.as(type) : null;
         } catch (IOException _) {
             return null;

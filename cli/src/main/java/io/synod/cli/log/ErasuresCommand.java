@@ -1,13 +1,12 @@
 package io.synod.cli.log;
 
 import io.synod.answer.ErasureList;
-import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
-import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
-import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,7 +39,7 @@ public final class ErasuresCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Option(names = "--after", paramLabel = "INSTANCE", description = "List only the erasures after this instance.")
     private long after;
@@ -53,11 +52,15 @@ public final class ErasuresCommand implements Callable<Integer> {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         Ranges.atLeast("--after", after, 0);
-        ClusterFile file = cluster.read();
-        Roster roster = cluster.roster(file);
-        JsonCalls rest = new JsonCalls(roster.learner(learner), cluster.calls(file));
+        try (ClusterAccess access = cluster.open()) {
+            print(access.learner(learner));
+        }
+        return ExitStatus.OK.code();
+    }
+
+    private void print(JsonCalls rest) {
         PrintWriter out = spec.commandLine().getOut();
         String query = "after=" + after;
         ErasureList page;
@@ -78,7 +81,6 @@ public final class ErasuresCommand implements Callable<Integer> {
         if (page.stale() != null) {
             warn("the list may lack the latest erasures: " + page.stale());
         }
-        return ExitStatus.OK.code();
     }
 
     private static ErasureList page(JsonCalls rest, String query) {

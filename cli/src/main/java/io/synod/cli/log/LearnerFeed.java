@@ -1,6 +1,7 @@
 package io.synod.cli.log;
 
 import io.synod.answer.ValuePage;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
@@ -28,7 +29,7 @@ final class LearnerFeed implements AutoCloseable {
     private static final Duration MEMBERS_PERIOD = Duration.ofSeconds(5);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
 
-    private final ServiceCalls calls;
+    private final ClusterAccess.@Nullable Direct members;
     private final List<String> streams;
     /** The learners that have failed at {@link #failedAt}. None is tried twice at one position. */
     private final Set<PeerAddress> failed = new HashSet<>();
@@ -45,15 +46,14 @@ final class LearnerFeed implements AutoCloseable {
     /**
      * @param from where to begin, as {@code --from} says it
      * @param streams names and prefixes; none for all values
-    * @param cluster leads to the other learners; null to stay with this one
+     * @param members leads to the other learners; null to stay with this learner, or with its connection
      */
-    LearnerFeed(JsonCalls learner, ServiceCalls calls, String from, List<String> streams,
-            @Nullable ClusterFile cluster) {
+    LearnerFeed(JsonCalls learner, String from, List<String> streams, ClusterAccess.@Nullable Direct members) {
         this.streams = streams;
         this.learner = learner;
-        this.calls = calls;
-        this.cluster = cluster;
-        this.feed = LogFeed.at(only(learner), from);
+        this.members = members;
+        this.cluster = members == null ? null : members.roster().file();
+        this.feed = LogFeed.at(learner.asLearner(), from);
         feed.filter(streams);
         membersWatch.start();
     }
@@ -71,7 +71,7 @@ final class LearnerFeed implements AutoCloseable {
         for (ClusterFile known = cluster; known != null; known = cluster) {
             try {
                 Thread.sleep(MEMBERS_PERIOD);
-                cluster = Roster.find(known, calls).file();
+                cluster = Roster.find(known, calls()).file();
             } catch (InterruptedException _) {
                 return;
             } catch (CommandFailure e) {
@@ -83,8 +83,8 @@ final class LearnerFeed implements AutoCloseable {
         }
     }
 
-    private Learners only(JsonCalls one) {
-        return Learners.at(calls, List.of(one.address()));
+    private ServiceCalls calls() {
+        return Objects.requireNonNull(members).calls();
     }
 
     /** Calls the learner that is read at present. */
@@ -105,13 +105,16 @@ final class LearnerFeed implements AutoCloseable {
         List<PeerAddress> addresses = file.learnerAddresses();
         if (rivals == null || !addresses.equals(rivalAddresses)) {
             rivalAddresses = addresses;
-            rivals = Learners.at(calls, addresses);
+            rivals = Learners.at(calls(), addresses);
         }
         return feed.isOutrunAmong(rivals);
     }
 
     /** Returns whether another learner serves, which {@link #moveOn} then turns to. */
     boolean hasSuccessor() {
+        if (members == null) {
+            return false;
+        }
         if (!feed.from().equals(failedAt)) {
             failedAt = feed.from();
             failed.clear();
@@ -137,12 +140,12 @@ final class LearnerFeed implements AutoCloseable {
     private boolean findsSuccessor(Predicate<JsonCalls> fits) {
         ClusterFile file = cluster;
         if (successor == null && file != null) {
-            Roster roster = Roster.find(file, calls);
+            Roster roster = Roster.find(file, calls());
             cluster = roster.file();
             boolean hasMoved = !feed.from().equals(failedAt);
             successor = roster.learners().stream()
                     .filter(one -> roster.serves(one) && (hasMoved || !failed.contains(one.http())))
-                    .map(one -> new JsonCalls(one, calls)).filter(fits).findFirst().orElse(null);
+                    .map(one -> new JsonCalls(one, calls())).filter(fits).findFirst().orElse(null);
         }
         return successor != null;
     }
@@ -153,7 +156,7 @@ final class LearnerFeed implements AutoCloseable {
         successor = null;
         feed.close();
         // With the log's id the successor refuses a position of another log.
-        feed = LogFeed.inLog(only(learner), feed.log(), feed.from());
+        feed = LogFeed.inLog(learner.asLearner(), feed.log(), feed.from());
         feed.filter(streams);
     }
 
@@ -161,7 +164,5 @@ final class LearnerFeed implements AutoCloseable {
     public void close() {
         membersWatch.interrupt();
         feed.close();
-        // A JVM that ends waits 300 ms for the HTTP client's thread, unless that thread has ended.
-        calls.closeClient();
     }
 }

@@ -129,8 +129,7 @@ final class LogPrinter implements LogFeed.Consumer {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (Failure e) {
-            throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED,
-                    source.learner().name() + ": " + e.getMessage(), e);
+            throw failureOf(e);
         }
     }
 
@@ -144,9 +143,7 @@ final class LogPrinter implements LogFeed.Consumer {
             return;
         }
         try {
-            String streams = source.streams().isEmpty() ? ""
-                    : "&stream=" + URLEncoder.encode(String.join("\n", source.streams()), StandardCharsets.UTF_8);
-            if (!source.learner().get(firstValueAt(from) + streams, ANSWER_MAX).as(ValuePage.class).complete()) {
+            if (!source.learner().get(firstValueAt(from), ANSWER_MAX).as(ValuePage.class).complete()) {
                 tellIncomplete();
             }
         } catch (IOException e) {
@@ -154,8 +151,19 @@ final class LogPrinter implements LogFeed.Consumer {
         }
     }
 
-    private static String firstValueAt(String from) {
-        return "/api/values?limit=1&from=" + URLEncoder.encode(from, StandardCharsets.UTF_8);
+    /** The question names the streams, since a limited token may not read the whole log. */
+    private String firstValueAt(String from) {
+        String streams = source.streams().isEmpty() ? ""
+                : "&stream=" + URLEncoder.encode(String.join("\n", source.streams()), StandardCharsets.UTF_8);
+        return "/api/values?limit=1&from=" + URLEncoder.encode(from, StandardCharsets.UTF_8) + streams;
+    }
+
+    private CommandFailure failureOf(Failure cause) {
+        return new CommandFailure(switch (cause) {
+            case Failure.LogGone _ -> ExitStatus.GONE;
+            case Failure.Denied _ -> ExitStatus.REFUSED;
+            default -> ExitStatus.FAILED;
+        }, source.learner().name() + ": " + cause.getMessage(), cause);
     }
 
     private void tellIncomplete() {
@@ -183,8 +191,7 @@ final class LogPrinter implements LogFeed.Consumer {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (Failure e) {
-            throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.FAILED,
-                    source.learner().name() + ": " + e.getMessage(), e);
+            throw failureOf(e);
         }
         if (left > 0) {
             // The end of a learner that has stopped is not the end of the log.
@@ -287,7 +294,7 @@ final class LogPrinter implements LogFeed.Consumer {
             if (!options.follow || !answered || source.hasSuccessor()) {
                 throw learner.unreachable(e);
             }
-            tell("does not answer; trying again");
+            tell("does not answer; trying again" + (learner.isByUrl() ? ": " + e.getMessage() : ""));
             return true;
         }
         answered = true;
@@ -298,6 +305,7 @@ final class LogPrinter implements LogFeed.Consumer {
         if (!answer.isOk() || page.next().isEmpty()) {
             throw new CommandFailure(switch (answer.status()) {
                 case 400 -> ExitStatus.USAGE;
+                case 403 -> ExitStatus.REFUSED;
                 case 410 -> ExitStatus.GONE;
                 default -> ExitStatus.FAILED;
             }, learner.name() + ": " + answer.problem());

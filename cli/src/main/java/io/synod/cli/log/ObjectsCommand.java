@@ -1,21 +1,16 @@
 package io.synod.cli.log;
 
 import io.synod.answer.CheckpointInfo;
+import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.AnswerReader;
-import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
-import io.synod.cli.remote.NodeResponse;
-import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.TextTable;
-import io.synod.cluster.ClientNode;
-import io.synod.cluster.ClusterFile;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
-import io.synod.internal.append.NodeSubmitter;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.replicate.admin.ObjectAdmin;
 import io.synod.protocol.Bytes;
@@ -77,7 +72,7 @@ public final class ObjectsCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "list|snapshot|delete|skip|activate|confirm",
             description = "What to do. Default: list.")
@@ -96,34 +91,34 @@ public final class ObjectsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         requireArguments();
-        ClusterFile file =
-                action == Action.LIST ? cluster.read() : cluster.readForDatagrams(spec.commandLine().getErr());
-        ServiceCalls calls = cluster.calls(file);
         PrintWriter out = spec.commandLine().getOut();
-        String object = name;
-        if (action == Action.LIST) {
-            print(list(cluster.roster(file), calls, GRACE_NANOS), out);
-            return ExitStatus.OK.code();
+        try (ClusterAccess access = action == Action.LIST ? cluster.open() : cluster.openToWrite()) {
+            if (action == Action.LIST) {
+                print(list(access, GRACE_NANOS), out);
+            } else {
+                change(access, out);
+            }
         }
-        Learners learners = Learners.of(file, calls);
+        return ExitStatus.OK.code();
+    }
+
+    private void change(ClusterAccess access, PrintWriter out) throws IOException, InterruptedException {
+        String object = name;
+        Learners learners = access.knownLearners();
         try (Callbacks callbacks = new Callbacks();
-                Appender appender = new Appender(
-                        new NodeSubmitter(role -> ClientNode.of(file, role), file.clientSettings()),
-                        learners::streamCalls, callbacks, false)) {
+                Appender appender = new Appender(access.submitter(), learners::streamCalls, callbacks, false)) {
             out.println(object == null
                     ? "from instance "
-                            + ObjectAdmin.confirm(names(list(cluster.roster(file), calls, Long.MAX_VALUE)), appender,
-                                    learners)
+                            + ObjectAdmin.confirm(names(list(access, Long.MAX_VALUE)), appender, learners)
                             + " on, an object without a snapshot"
                             + " counts as new, unless the log has changed it since protocol level 4"
                     : act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
             out.flush();
-            return ExitStatus.OK.code();
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.USAGE, String.valueOf(e.getMessage()), e);
         } catch (Failure e) {
             throw new CommandFailure(
-                    e instanceof Failure.Refused ? ExitStatus.REFUSED
+                    e instanceof Failure.Refused || e instanceof Failure.Denied ? ExitStatus.REFUSED
                             : e instanceof Failure.OutcomeUnknown ? ExitStatus.UNKNOWN : ExitStatus.FAILED,
                     shown(String.valueOf(e.getMessage())), e);
         }
@@ -178,14 +173,10 @@ public final class ObjectsCommand implements Callable<Integer> {
      *
      * @param graceNanos how long the others are waited for once one has answered
      */
-    private static Collection<Listed> list(Roster roster, ServiceCalls calls, long graceNanos)
-            throws InterruptedException {
+    private static Collection<Listed> list(ClusterAccess access, long graceNanos) throws InterruptedException {
         Map<String, Listed> newest = new TreeMap<>();
         List<CommandFailure> failures = new ArrayList<>();
-        NodeResponse best = roster.learner(null);
-        List<JsonCalls> learners =
-                roster.learners().stream().filter(learner -> learner.equals(best) || !learner.isSilent())
-                        .map(learner -> new JsonCalls(learner, calls)).toList();
+        List<JsonCalls> learners = access.answeringLearners();
         for (HedgedCalls.Outcome<JsonCalls, JsonCalls.Answer> outcome : new HedgedCalls().<JsonCalls,
                 JsonCalls.Answer>all(learners,
                         learner -> learner.get("/api/checkpoints?all=true", ANSWER_MAX), graceNanos)) {

@@ -1,16 +1,11 @@
 package io.synod.cli.log;
 
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.client.ClientSettings;
-import io.synod.cluster.ClientNode;
-import io.synod.cluster.ClusterFile;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
-import io.synod.internal.append.NodeSubmitter;
-import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -33,10 +28,9 @@ public final class StreamClient implements AutoCloseable {
     private final Callbacks callbacks = new Callbacks();
     private final Appender appender;
 
-    public StreamClient(ClusterFile file, ServiceCalls calls, ClientSettings settings) {
+    public StreamClient(ClusterAccess access) {
         try {
-            appender = new Appender(new NodeSubmitter(role -> ClientNode.of(file, role), settings),
-                    Learners.of(file, calls)::streamCalls, callbacks, true);
+            appender = new Appender(access.submitter(), access.knownLearners()::streamCalls, callbacks, true);
         } catch (Failure e) {
             callbacks.close();
             throw new CommandFailure(ExitStatus.FAILED, String.valueOf(e.getMessage()), e);

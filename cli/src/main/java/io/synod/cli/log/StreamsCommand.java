@@ -1,13 +1,10 @@
 package io.synod.cli.log;
 
-import io.synod.cli.remote.ClusterOption;
-import io.synod.cli.remote.NodeResponse;
-import io.synod.cli.remote.Roster;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
-import io.synod.cluster.ClusterFile;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.read.StreamLists;
@@ -49,7 +46,7 @@ public final class StreamsCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "List only the streams whose names begin so.")
     private String prefix = "";
@@ -68,13 +65,8 @@ public final class StreamsCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Ranges.atLeast("--limit", limit, 1);
         var _ = StreamClient.withinLimits(() -> StreamLists.query(prefix, after, 1));
-        ClusterFile file = cluster.read();
-        ServiceCalls calls = cluster.calls(file);
-        Roster roster = cluster.roster(file);
-        // This call explains a cluster that has no learner to ask.
-        var _ = roster.learner(null);
-        Learners learners = Learners.at(calls, roster.learners().stream().map(NodeResponse::http).toList());
-        try {
+        try (ClusterAccess access = cluster.open()) {
+            Learners learners = access.learners();
             // Standard output belongs to the process, so it stays open.
             print(learners, new PositionWriter(new FileOutputStream(FileDescriptor.out)), spec.commandLine().getErr());
         } catch (Failure e) {
@@ -84,6 +76,9 @@ public final class StreamsCommand implements Callable<Integer> {
     }
 
     private static ExitStatus statusOf(Failure failure) {
+        if (failure instanceof Failure.Denied) {
+            return ExitStatus.REFUSED;
+        }
         if (!(failure.getCause() instanceof LearnerCalls.NotOpenedException refusal)) {
             return ExitStatus.UNREACHABLE;
         }

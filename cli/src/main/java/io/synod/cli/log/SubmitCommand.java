@@ -1,20 +1,18 @@
 package io.synod.cli.log;
 
+import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.ClientProcess;
-import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.client.ClientSettings;
-import io.synod.cluster.ClientNode;
-import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.LineReader;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
 import io.synod.internal.append.NodeSubmitter;
-import io.synod.internal.read.learner.Learners;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionLimits;
@@ -65,7 +63,7 @@ public final class SubmitCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "VALUE",
             description = "The value to submit. Default: each line of standard input.")
@@ -113,12 +111,15 @@ public final class SubmitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Ranges.within("--outstanding", outstanding, 1, OUTSTANDING_MAX);
+        Ranges.atLeast("--deadline in milliseconds", deadline.toMillis(), 1);
         labels = append.labels();
-        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
-        ClientSettings settings = settings(file);
-        if (append.isAtomic()) {
-            return submitAtomically(file, settings).code();
+        try (ClusterAccess access = cluster.openToWrite(deadline, this::tuned)) {
+            return (append.isAtomic() ? submitAtomically(access) : submitEach(access)).code();
         }
+    }
+
+    private ExitStatus submitEach(ClusterAccess access) throws IOException, InterruptedException {
+        int valueBytesMax = access.valueBytesMax();
         PrintWriter err = spec.commandLine().getErr();
         // Standard output belongs to the process, and stays open until the process ends.
         SubmitReport report =
@@ -126,17 +127,17 @@ public final class SubmitCommand implements Callable<Integer> {
                         quiet ? null : new PositionWriter(new FileOutputStream(FileDescriptor.out)));
         long startNanos = System.nanoTime();
         // Values without labels need no call to a learner, and so no token and no certificates.
-        Supplier<List<StreamCalls>> learners =
-                labels.isEmpty() ? List::of : Learners.of(file, cluster.calls(file))::streamCalls;
-        NodeSubmitter submitter = new NodeSubmitter(role -> ClientNode.of(file, role), settings);
+        Supplier<List<StreamCalls>> learners = labels.isEmpty() ? List::of : access.knownLearners()::streamCalls;
         try (Callbacks callbacks = new Callbacks();
-                Appender appender = new Appender(submitter, learners, callbacks, true)) {
+                Appender appender = new Appender(access.submitter(), learners, callbacks, true)) {
             if (!labels.isEmpty()) {
                 appender.requireStreams();
             }
-            @Nullable CommandFailure mistake = submitInput(appender, report, settings.valueBytesMax());
+            @Nullable CommandFailure mistake = submitInput(appender, report, valueBytesMax);
             SubmitTally tally = report.await(submitted);
-            ClientProcess.requireAlive(submitter.node().loop());
+            if (appender.submitter() instanceof NodeSubmitter own) {
+                ClientProcess.requireAlive(own.node().loop());
+            }
             tally.summary(appender.hasOpenedSession(), System.nanoTime() - startNanos).forEach(err::println);
             if (stoppedEarly) {
                 err.println("synod: stopped there; nothing after line " + submitted + " of the input was submitted");
@@ -144,7 +145,7 @@ public final class SubmitCommand implements Callable<Integer> {
             if (mistake != null) {
                 throw mistake;
             }
-            return tally.status(appender.hasOpenedSession()).code();
+            return tally.status(appender.hasOpenedSession());
         } catch (Failure e) {
             throw new CommandFailure(ExitStatus.FAILED, "" + e.getMessage(), e);
         } catch (StreamCalls.ImpossibleException e) {
@@ -152,11 +153,10 @@ public final class SubmitCommand implements Callable<Integer> {
         }
     }
 
-    private ExitStatus submitAtomically(ClusterFile file, ClientSettings settings)
-            throws IOException, InterruptedException {
-        List<Bytes> values = value == null ? readAll(settings.valueBytesMax()) : List.of(Bytes.ofUtf8(value));
+    private ExitStatus submitAtomically(ClusterAccess access) throws IOException, InterruptedException {
+        List<Bytes> values = value == null ? readAll(access.valueBytesMax()) : List.of(Bytes.ofUtf8(value));
         AtomicAppend all = append.appendOf(values);
-        try (StreamClient client = new StreamClient(file, cluster.calls(file), settings)) {
+        try (StreamClient client = new StreamClient(access)) {
             ValueOutcome.Decided decided = client.append(all);
             PositionWriter lines = new PositionWriter(new FileOutputStream(FileDescriptor.out));
             for (int i = 0; !quiet && i < values.size(); i++) {
@@ -191,9 +191,9 @@ public final class SubmitCommand implements Callable<Integer> {
         return all;
     }
 
-    private ClientSettings settings(ClusterFile file) {
+    private ClientSettings tuned(ClientSettings settings) {
         try {
-            return file.clientSettings()
+            return settings
                     .withProposer(proposer)
                     .withWindow(Math.min(outstanding, SessionLimits.FLOOR.windowMax()), WINDOW_BYTES)
                     .withQueue(outstanding, 2 * SubmitReport.UNPRINTED_BYTES_MAX)
@@ -251,7 +251,12 @@ public final class SubmitCommand implements Callable<Integer> {
 
     /** Says why nothing happens, if the cluster has opened no session. */
     private static void tellWhyItWaits(Appender appender, PrintWriter err) {
-        if (appender.hasOpenedSession() || !(appender.submitter() instanceof NodeSubmitter own)) {
+        if (appender.hasOpenedSession()) {
+            return;
+        }
+        if (!(appender.submitter() instanceof NodeSubmitter own)) {
+            err.println("synod: waiting for the cluster, which has not opened a session yet");
+            err.flush();
             return;
         }
         var _ = own.node().loop().call((nowNanos, _) -> own.client().view(nowNanos)).thenAcceptAsync(view -> {

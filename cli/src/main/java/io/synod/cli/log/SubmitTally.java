@@ -17,6 +17,7 @@ final class SubmitTally {
     private long unknown;
     private long firstRefused;
     private @Nullable RefusalReason firstReason;
+    private String firstDetail = "";
     private String firstUnknown = "";
 
     /**
@@ -31,6 +32,7 @@ final class SubmitTally {
                 if (refused == 0) {
                     firstRefused = number;
                     firstReason = refusal.reason();
+                    firstDetail = refusal.detail();
                 }
                 refused += count;
             }
@@ -60,8 +62,9 @@ final class SubmitTally {
             return ExitStatus.UNKNOWN;
         }
         if (refused > 0) {
-            // The client refuses a value that is too large before it has reached anybody.
-            return opened || firstReason == RefusalReason.TOO_LARGE ? ExitStatus.REFUSED : ExitStatus.UNREACHABLE;
+            // A value can be refused for its size or its token before any session is open.
+            return opened || firstReason == RefusalReason.TOO_LARGE || firstReason == RefusalReason.DENIED
+                    ? ExitStatus.REFUSED : ExitStatus.UNREACHABLE;
         }
         return ExitStatus.OK;
     }
@@ -80,7 +83,10 @@ final class SubmitTally {
         return lines;
     }
 
-    private static String reason(RefusalReason reason, boolean opened) {
+    private String reason(RefusalReason reason, boolean opened) {
+        if (reason == RefusalReason.NOT_SENT && !firstDetail.isEmpty()) {
+            return firstDetail;
+        }
         return switch (reason) {
             case OVERLOADED -> "the proposers had no room until the deadline";
             case NO_LEADER -> "no proposer led until the deadline";
@@ -91,7 +97,7 @@ final class SubmitTally {
                             + " another log"
                     : "the cluster did not open a session before the deadline; 'synod status' says what runs,"
                             + " and whether this client's keys are out of date";
-            case DENIED -> "the cluster does not take them from this caller";
+            case DENIED -> firstDetail;
             case QUEUE_FULL -> "too many values waited at the client";
             case NOT_RUNNING -> "the client has stopped";
             case SESSION_ENDED -> "its session ended first";

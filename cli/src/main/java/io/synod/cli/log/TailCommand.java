@@ -1,19 +1,14 @@
 package io.synod.cli.log;
 
-import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
-import io.synod.cli.remote.NodeResponse;
-import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.cluster.ClusterFile;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.read.LogPages;
-import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamLimits;
-import io.synod.udp.address.PeerAddress;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -47,7 +42,7 @@ public final class TailCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Option(
             names = "--from",
@@ -114,33 +109,29 @@ public final class TailCommand implements Callable<Integer> {
         }
         String name = consumer;
         if (name == null) {
-            print(cluster.read(), from, (_, _) -> {});
+            try (ClusterAccess access = cluster.open()) {
+                print(access, from, (_, _) -> {});
+            }
             return ExitStatus.OK.code();
         }
-        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
-        try (StreamClient client = new StreamClient(file, cluster.calls(file), file.clientSettings())) {
+        try (ClusterAccess access = cluster.openToWrite(); StreamClient client = new StreamClient(access)) {
             ConsumerProgress progress = new ConsumerProgress(client, name);
-            print(file, progress.from(from), progress);
+            print(access, progress.from(from), progress);
             progress.store();
         }
         return ExitStatus.OK.code();
     }
 
-    private void print(ClusterFile file, String begin, LogPrinter.Progress progress)
+    private void print(ClusterAccess access, String begin, LogPrinter.Progress progress)
             throws IOException, InterruptedException {
-        ServiceCalls calls = cluster.calls(file);
-        Roster roster = cluster.roster(file);
-        JsonCalls first = new JsonCalls(roster.learner(learner), calls);
+        JsonCalls first = access.learner(learner);
         PrintWriter err = spec.commandLine().getErr();
         try (OutputStream out = new FileOutputStream(FileDescriptor.out);
-                LearnerFeed feed =
-                        new LearnerFeed(first, calls, begin, streams, learner == null ? roster.file() : null)) {
+                LearnerFeed feed = new LearnerFeed(first, begin, streams, learner == null ? access.direct() : null)) {
             LogPrinter printer =
                     new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out), err);
             if (reverse) {
-                List<PeerAddress> asked = learner != null ? List.of(first.address())
-                        : roster.learners().stream().map(NodeResponse::http).toList();
-                printer.runBackwards(new LogPages(Learners.at(calls, asked), streams));
+                printer.runBackwards(new LogPages(learner == null ? access.learners() : first.asLearner(), streams));
                 return;
             }
             printer.run(progress);

@@ -7,7 +7,10 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ public final class ClusterOption {
     /** The environment variable that stands for {@code --cluster}, unless an option selects a cluster. */
     public static final String VARIABLE = "SYNOD_CLUSTER";
 
+    private static final String DATA_VARIABLE = "SYNOD_DATA";
     private static final String FILE = "cluster.properties";
     private static final Pattern COMMAND = Pattern.compile("\\./synod (rejoin|recover|status|trim|members|tail)\\b");
 
@@ -134,8 +138,8 @@ public final class ClusterOption {
      * @param hasData whether {@code --data} is given
      */
     public static @Nullable Path file(@Nullable Path option, boolean hasData) {
-        String variable = System.getenv(VARIABLE);
-        return option != null || hasData || variable == null || variable.isBlank() ? option : Path.of(variable);
+        String variable = environment(VARIABLE);
+        return option != null || hasData || variable == null ? option : Path.of(variable);
     }
 
     /** The file of the token for HTTP; null if no option names one. */
@@ -159,7 +163,23 @@ public final class ClusterOption {
     }
 
     private static Path defaultDirectory() {
-        String data = System.getenv("SYNOD_DATA");
-        return Path.of(data == null || data.isBlank() ? "data" : data);
+        return Path.of(Objects.requireNonNullElse(environment(DATA_VARIABLE), "data"));
+    }
+
+    /** Returns the variable or the file that names a cluster where no option does; null if nothing names one. */
+    static @Nullable String implicitChoice() {
+        for (String variable : List.of(VARIABLE, DATA_VARIABLE)) {
+            if (environment(variable) != null) {
+                return variable;
+            }
+        }
+        Path here = defaultDirectory().resolve(FILE);
+        return Files.exists(here) ? here.toString() : null;
+    }
+
+    /** Returns the text of an environment variable; null if it is blank or not set. */
+    static @Nullable String environment(String variable) {
+        String text = System.getenv(variable);
+        return text == null || text.isBlank() ? null : text;
     }
 }

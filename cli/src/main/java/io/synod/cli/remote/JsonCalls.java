@@ -3,18 +3,26 @@ package io.synod.cli.remote;
 import io.synod.answer.Problem;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cluster.http.Endpoint;
+import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.internal.Failure;
+import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.NodeId;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Calls one service over HTTP, and reads its answers as JSON. */
+/** Calls one service over HTTP or within a connection, and reads its answers as JSON. */
 public final class JsonCalls {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -38,9 +46,9 @@ public final class JsonCalls {
         }
     }
 
-    private final String called;
-    private final PeerAddress address;
-    private final ServiceCalls calls;
+    private final String name;
+    private final Endpoint endpoint;
+    private final Supplier<Learners> asLearner;
 
     /**
      * Makes calls to one service.
@@ -60,19 +68,47 @@ public final class JsonCalls {
 
     /** @param called how people call the service */
     public JsonCalls(String called, PeerAddress address, ServiceCalls calls) {
-        this.called = called;
-        this.address = address;
-        this.calls = calls;
+        this.name = called + " (" + calls.scheme() + "://" + address + ")";
+        this.endpoint = new HttpEndpoint(calls, address);
+        this.asLearner = () -> Learners.at(calls, List.of(address));
+    }
+
+    /** Makes calls to the learner of a connection. That learner has no {@link #address}, and transfers no files. */
+    JsonCalls(Endpoint connection, Learners learner) {
+        this.name = connection.toString();
+        this.endpoint = connection;
+        this.asLearner = () -> learner;
+    }
+
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
+    /** Returns whether the calls go through a connection, whose failures {@code synod status} cannot explain. */
+    public boolean isByUrl() {
+        return !(endpoint instanceof HttpEndpoint);
+    }
+
+    private HttpEndpoint http() {
+        if (endpoint instanceof HttpEndpoint http) {
+            return http;
+        }
+        throw new IllegalStateException(name + " is reached only through a connection");
+    }
+
+    /** Returns this service as the only learner that the library reads from. */
+    public Learners asLearner() {
+        return asLearner.get();
     }
 
     /** Where the service answers. */
     public PeerAddress address() {
-        return address;
+        return http().address();
     }
 
     /** The service and its address, for people to read. */
     public String name() {
-        return called + " (" + calls.scheme() + "://" + address + ")";
+        return name;
     }
 
     @Override
@@ -87,12 +123,22 @@ public final class JsonCalls {
      * @throws IOException if there is none
      */
     public Answer get(String path, Duration wait) throws IOException {
-        return answer(calls.call(address, path, null, wait));
+        return call(path, null, wait);
     }
 
     /** Posts JSON, otherwise as {@link #get}. */
     public Answer post(String path, String json, Duration wait) throws IOException {
-        return answer(calls.call(address, path, json, wait));
+        return call(path, json, wait);
+    }
+
+    private Answer call(String path, @Nullable String json, Duration wait) throws IOException {
+        try {
+            return answer(endpoint.call(path, json, wait));
+        } catch (Failure.Denied e) {
+            // Commands treat a connection's refusal like a refusal over HTTP.
+            return new Answer(HttpURLConnection.HTTP_FORBIDDEN,
+                    JsonNodeFactory.instance.objectNode().put("detail", e.getMessage()));
+        }
     }
 
     /**
@@ -101,12 +147,12 @@ public final class JsonCalls {
      * @param wait for how long nothing may come
      */
     public void download(String path, Path file, Duration wait) throws IOException {
-        calls.download(address, path, file, wait);
+        http().calls().download(address(), path, file, wait);
     }
 
     /** Puts a file, otherwise as {@link #get}. */
     public Answer upload(String path, Path file, Duration wait) throws IOException {
-        return answer(calls.upload(address, path, file, wait));
+        return answer(http().calls().upload(address(), path, file, wait));
     }
 
     private static Answer answer(ServiceCalls.Answer answer) {
@@ -121,8 +167,8 @@ public final class JsonCalls {
     /** The failure that stands for a service that did not answer. */
     public CommandFailure unreachable(IOException cause) {
         String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-        return new CommandFailure(
-                ExitStatus.UNREACHABLE, name() + " does not answer: " + why + "; 'synod status' says what runs", cause);
+        return new CommandFailure(ExitStatus.UNREACHABLE, name + " does not answer: " + why
+                + (isByUrl() ? "" : "; 'synod status' says what runs"), cause);
     }
 
     /** What to do about an answer that is a matter of the token, to be added to a message; empty for any other. */

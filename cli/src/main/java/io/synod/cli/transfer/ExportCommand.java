@@ -1,13 +1,11 @@
 package io.synod.cli.transfer;
 
 import io.synod.cli.log.StreamClient;
-import io.synod.cli.remote.ClusterOption;
-import io.synod.cli.remote.Roster;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
-import io.synod.cluster.ClusterFile;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.LogPages;
@@ -55,7 +53,7 @@ public final class ExportCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "The file to write. It appears, or is replaced, only when the export is whole. Default: "
@@ -83,23 +81,17 @@ public final class ExportCommand implements Callable<Integer> {
         if (target != null && (Files.isDirectory(target) || !Files.isDirectory(folderOf(target)))) {
             throw new CommandFailure(ExitStatus.USAGE, target + " must be a file in a directory that exists");
         }
-        ClusterFile read = cluster.read();
-        ServiceCalls calls = cluster.calls(read);
         // A bar would be drawn into the lines, if those go to the terminal too.
         boolean isTerminal = Progress.isTerminal()
                 && (target != null || Optional.ofNullable(System.console()).filter(Console::isTerminal).isEmpty());
-        try (ProgressBar bar = new ProgressBar(spec.commandLine().getErr(), ProgressBar.Style.of(quiet, isTerminal),
-                System::nanoTime)) {
-            Roster roster = cluster.roster(read);
-            // This call explains a cluster that has no learner to ask.
-            var _ = roster.learner(null);
-            Learners learners = Learners.of(roster.file(), calls);
+        try (ClusterAccess access = cluster.open();
+                ProgressBar bar = new ProgressBar(spec.commandLine().getErr(), ProgressBar.Style.of(quiet, isTerminal),
+                        System::nanoTime)) {
+            Learners learners = access.learners();
             writeTo(target, out -> export(learners, begin, out, bar)).forEach(bar::line);
         } catch (Failure.LogGone e) {
             throw new CommandFailure(ExitStatus.GONE, "the export would lack values: " + e.getMessage()
                     + (EARLIEST.equals(from) ? "" : ". '--from earliest' exports what is retained"), e);
-        } finally {
-            calls.closeClient();
         }
         return ExitStatus.OK.code();
     }
@@ -138,10 +130,10 @@ public final class ExportCommand implements Callable<Integer> {
     private List<String> export(Learners learners, @Nullable String begin, OutputStream out, ProgressBar bar)
             throws IOException, InterruptedException {
         Span span = new Span();
-        var _ = new LogPages(learners, List.of()).readBackwards(() -> span.last == 0 ? 1 : 0, span);
+        LogPages pages = new LogPages(learners, streams);
+        span.last = pages.read(LogId.UNKNOWN, "latest", span).next().instance() - 1;
         LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES),
                 (instance, written) -> bar.show("exporting", written, span.shareAt(instance)));
-        LogPages pages = new LogPages(learners, streams);
         LogPages.End end = begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
         lines.finish();
         List<String> summary = new ArrayList<>();
@@ -164,16 +156,14 @@ public final class ExportCommand implements Callable<Integer> {
         return summary;
     }
 
-    /** The instances between which the bar moves. It is given the log's newest value. */
+    /** The instances between which the bar moves. It drops the values of the read that finds the log's end. */
     private static final class Span implements LogFeed.Consumer {
 
         private long first;
         private long last;
 
         @Override
-        public void value(long instance, int index, ByteBuffer value) {
-            last = Math.max(last, instance);
-        }
+        public void value(long instance, int index, ByteBuffer value) {}
 
         @Override
         public void complete(long next) {}

@@ -1,11 +1,11 @@
 package io.synod.cli.transfer;
 
 import io.synod.cli.log.StreamClient;
-import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
-import io.synod.cluster.ClusterFile;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamLimits;
@@ -46,7 +46,7 @@ public final class ImportCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster = new ClusterOption();
+    private AccessOption cluster = new AccessOption();
 
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "The file to read. All its lines are checked before any is imported. Default: standard "
@@ -69,14 +69,14 @@ public final class ImportCommand implements Callable<Integer> {
         }
         Path regular = source != null && Files.isRegularFile(source) ? source : null;
         String known = nameOf(regular);
-        ClusterFile read = cluster.readForDatagrams(spec.commandLine().getErr());
-        int bytesMax = read.clientSettings().valueBytesMax();
-        try (ProgressBar bar = new ProgressBar(spec.commandLine().getErr(),
-                ProgressBar.Style.of(quiet, Progress.isTerminal()), System::nanoTime)) {
+        try (ClusterAccess access = cluster.openToWrite();
+                ProgressBar bar = new ProgressBar(spec.commandLine().getErr(),
+                        ProgressBar.Style.of(quiet, Progress.isTerminal()), System::nanoTime)) {
+            int bytesMax = access.valueBytesMax();
             int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
             try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
                 ImportInput input = new ImportInput(in, bytesMax);
-                bar.line(importAll(input, read, known, (activity, values) -> bar.show(wordFor(activity), values,
+                bar.line(importAll(input, access, known, (activity, values) -> bar.show(wordFor(activity), values,
                         total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
                 if (input.erased() > 0) {
                     bar.line("left out as erased: " + ProgressBar.count(input.erased()));
@@ -124,13 +124,13 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     /** Returns the summary. */
-    private String importAll(ImportInput input, ClusterFile read, String known, Importer.Listener listener)
+    private String importAll(ImportInput input, ClusterAccess access, String known, Importer.Listener listener)
             throws IOException, InterruptedException {
         ImportInput.Step first = input.next();
         if (first == null) {
             return "the input has no values";
         }
-        try (StreamClient client = new StreamClient(read, cluster.calls(read), read.clientSettings())) {
+        try (StreamClient client = new StreamClient(access)) {
             Importer importer = new Importer(targetOf(client),
                     ImportRecord.of(name == null ? "" : name, first.values()), known, listener);
             int before = importer.stored();

@@ -79,10 +79,12 @@ class LogPrinterTests {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         ServiceCalls calls = ServiceCalls.plain();
         try (LearnerFeed feed =
-                new LearnerFeed(new JsonCalls("learner-0", learner.address(), calls), calls, from, List.of(), null)) {
+                new LearnerFeed(new JsonCalls("learner-0", learner.address(), calls), from, List.of(), null)) {
             new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
                     new PrintWriter(err, true))
                     .run((_, _) -> {});
+        } finally {
+            calls.closeClient();
         }
         return lines.toString(StandardCharsets.ISO_8859_1);
     }

@@ -1,0 +1,35 @@
+package io.synod.cli.remote;
+
+import io.synod.cluster.http.HttpStreamCalls;
+import io.synod.cluster.http.ServiceCalls;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.time.Duration;
+
+/**
+ * What a learner of 0.5.0 or later tells any token about its log.
+ *
+ * @param firstInstance the first instance that the learner retains
+ * @param valueBytesMax the size of the largest value that the learner passes on
+ */
+public record LogExtent(long firstInstance, int valueBytesMax) {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+
+    /** @throws CommandFailure if the learner does not say it */
+    public static LogExtent at(JsonCalls learner) {
+        try {
+            ServiceCalls.Answer answer = learner.endpoint().call("/peer/extent", null, ANSWER_MAX);
+            // The numbers are the log's id, the first and the last instance, and the limit.
+            LongBuffer numbers = ByteBuffer.wrap(answer.body()).asLongBuffer();
+            if (answer.status() != HttpURLConnection.HTTP_OK || numbers.remaining() < 4) {
+                throw new IOException(HttpStreamCalls.refusal(answer.status(), answer.body()));
+            }
+            return new LogExtent(numbers.get(1), Math.toIntExact(numbers.get(3)));
+        } catch (IOException e) {
+            throw learner.unreachable(e);
+        }
+    }
+}
