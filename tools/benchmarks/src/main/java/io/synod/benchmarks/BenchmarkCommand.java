@@ -44,7 +44,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
                 LatencyBenchmark.class, OptionsBenchmark.class,
-                ConnectionsBenchmark.class, LibraryBenchmark.class, EmbeddedBenchmark.class, SnapshotsBenchmark.class,
+                ConnectionsBenchmark.class, LibraryBenchmark.class, TransportsBenchmark.class,
+                EmbeddedBenchmark.class, SnapshotsBenchmark.class,
                 StreamsBenchmark.class, ErasureBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,

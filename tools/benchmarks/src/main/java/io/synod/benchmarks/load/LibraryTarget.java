@@ -13,9 +13,13 @@ import io.synod.lock.Locks;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Loads a cluster through the library. Its own arguments are {@code CLUSTER-FILE append|call|read|lock|one-lock}. */
+/**
+ * Loads a cluster through the library. Its own arguments are a cluster file or a connection string, and
+ * {@code append|keyed|call|read|lock|one-lock}.
+ */
 public final class LibraryTarget implements LoadTarget {
 
     interface Counter {
@@ -46,26 +50,32 @@ public final class LibraryTarget implements LoadTarget {
      */
     private static final int TIMED_EVERY = 50;
 
-    private final Path clusterFile;
+    private final String cluster;
     private final String operation;
 
-    private LibraryTarget(Path clusterFile, String operation) {
-        this.clusterFile = clusterFile;
+    private LibraryTarget(String cluster, String operation) {
+        this.cluster = cluster;
         this.operation = operation;
     }
 
     public static void main(String[] arguments) throws InterruptedException {
-        LoadProgram.run(arguments, own -> new LibraryTarget(Path.of(own.get(0)), own.get(1)));
+        LoadProgram.run(arguments, own -> new LibraryTarget(own.get(0), own.get(1)));
     }
 
     @Override
     public void drive(LoadGenerator load) throws Exception {
-        try (Synod synod = Synod.connect(clusterFile)) {
+        try (Synod synod = cluster.contains("://") ? Synod.connect(cluster) : Synod.connect(Path.of(cluster))) {
             switch (operation) {
                 case "append" -> {
                     Log<byte[]> log = synod.log(Codec.BYTES);
                     byte[] value = new byte[load.valueBytes()];
                     pipeline(load, () -> log.append(value));
+                }
+                case "keyed" -> {
+                    Log<byte[]> log = synod.log(Codec.BYTES);
+                    byte[] value = new byte[load.valueBytes()];
+                    AtomicLong keys = new AtomicLong(System.nanoTime());
+                    pipeline(load, () -> log.append(value, Long.toString(keys.incrementAndGet())));
                 }
                 case "call" -> {
                     try (Replicated<Counter> counter = synod.replicate("counter", Counter.class, new InMemory())) {
