@@ -87,4 +87,37 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>by-url</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>by-url</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <synod.testing.by-url>true</synod.testing.by-url>
+                  </systemPropertyVariables>
+                  <!-- The first has no connection, and the second looks into an embedded member's own client. -->
+                  <excludes>
+                    <exclude>**/CopySimulationTests.java</exclude>
+                    <exclude>**/ProductionWiringTests.java</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

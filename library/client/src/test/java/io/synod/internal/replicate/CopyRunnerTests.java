@@ -173,6 +173,7 @@ class CopyRunnerTests {
     private final ObjectCopy<Counter> copy = new MachineRig<>(Counter.class, new InMemory()).machine().copy();
     private final CopyThreads threads = new CopyThreads(() -> {});
     private final Learners learners = new Learners(List.of(new DisklessLearner(), new DisklessLearner()));
+    private final BlockingQueue<Long> reportedAt = new LinkedBlockingQueue<>();
     private final CopyRunner runner = new CopyRunner(NAME, OWN, copy, new Host());
 
     /** It has no local log. */
@@ -202,6 +203,9 @@ class CopyRunnerTests {
          */
         @Override
         public CompletableFuture<ValueOutcome.Decided> submit(String object, long caller, Notice notice, LogId log) {
+            if (notice instanceof Notice.Report report) {
+                reportedAt.add(report.instance());
+            }
             if (notice instanceof Notice.SnapshotRequest) {
                 differs.complete(null);
                 resumed.join();
@@ -268,6 +272,19 @@ class CopyRunnerTests {
 
         assertThat(runner.calls().progress().reached(LOG, 1)).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(1L);
         assertThat(leftOut.isClosed).isTrue();
+    }
+
+    @Test
+    void aCopyReportsAtTheInstanceOfACheckAlthoughItsFeedLeapsBeyondIt() throws InterruptedException {
+        runner.start();
+        Feed filtered = feeds.take();
+        filtered.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
+        filtered.send(2, layout.write(OTHER, new Notice.Check(false, false)));
+        filtered.send(5, layout.write(OTHER, new Notice.Check(false, false)));
+        filtered.send(9, null);
+
+        assertThat(reportedAt.poll(10, TimeUnit.SECONDS)).isEqualTo(2);
+        assertThat(reportedAt.poll(10, TimeUnit.SECONDS)).isEqualTo(5);
     }
 
     @Test

@@ -71,9 +71,13 @@ class ObjectsIT {
         cluster.close();
     }
 
-    private static io.synod.Synod connect() {
-        return io.synod.Synod.connect(cluster.synod().data().resolve("cluster.properties"),
-                Map.of("synod.token-file", guarded.tokenFile("submitter").toString()));
+    private io.synod.Synod connect() {
+        return connectTo(cluster, guarded);
+    }
+
+    io.synod.Synod connectTo(ProcessCluster running, Guarded tokens) {
+        return io.synod.Synod.connect(running.synod().data().resolve("cluster.properties"),
+                Map.of("synod.token-file", tokens.tokenFile("submitter").toString()));
     }
 
     private static Synod.Result objects(String... arguments) {

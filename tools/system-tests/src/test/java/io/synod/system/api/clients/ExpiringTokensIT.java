@@ -9,6 +9,13 @@ import static io.synod.system.api.clients.SecuredReplicas.REPLICAS;
 import static io.synod.torture.client.ClientError.Type.AUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.Codec;
+import io.synod.ConnectOptions;
+import io.synod.Log;
+import io.synod.LogReader;
+import io.synod.Synod;
+import io.synod.lock.Lease;
+import io.synod.lock.Locks;
 import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
 import io.synod.system.support.Http;
@@ -33,9 +40,12 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +120,27 @@ class ExpiringTokensIT {
             loads.values().forEach(ClientLoad::close);
         }
         assertThat(cluster.exceptionsLogged()).isEmpty();
+    }
+
+    @Test
+    void theJavaLibraryKeepsItsOrderItsReaderAndItsLockThroughExpiries() throws Exception {
+        AtomicInteger asked = new AtomicInteger();
+        try (Synod synod = Synod.connect(replicas.url(""), ConnectOptions.DEFAULT.withTokens(() -> provider
+                .token("java-" + asked.incrementAndGet(), SHORT, "write:stream:own-", "write:lock:own-")));
+                Lease lease = new Locks(synod, "own-locks").acquire("job");
+                LogReader<String> reader = synod.log(Codec.TEXT).stream("own-java").followAll()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            for (int first = 0; asked.get() < 4; first += 100) {
+                var appended = IntStream.range(first, first + 100)
+                        .mapToObj(number -> log.append(io.synod.Append.of("" + number).to("own-java"))).toList();
+                for (int i = 0; i < 100; i++) {
+                    var entry = Objects.requireNonNull(reader.poll(SOON));
+                    assertThat(entry.value()).isEqualTo("" + (first + i));
+                    assertThat(entry.position()).isEqualTo(appended.get(i).join());
+                }
+            }
+            assertThat(lease.isHeld()).isTrue();
+        }
     }
 
     @Test

@@ -47,10 +47,13 @@ record SecuredReplicas(ProcessCluster cluster, Guarded guarded, Certificates cer
      * @param ports those in the connection string; none for the ports of all replicas
      */
     Connection connect(Driver driver, String token, Integer... ports) {
-        String url = (ports.length == 0 ? REPLICAS.stream().map(cluster::httpPort) : Stream.of(ports))
+        return new Connection(driver, url(token, ports), SOON, Connection.Codec.TEXT);
+    }
+
+    String url(String token, Integer... ports) {
+        return (ports.length == 0 ? REPLICAS.stream().map(cluster::httpPort) : Stream.of(ports))
                 .map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",",
                         "synods://" + (token.isEmpty() ? "" : token + "@"), "?ca=" + certificates.authority()));
-        return new Connection(driver, url, SOON, Connection.Codec.TEXT);
     }
 
     JsonNode get(String replica, String path) {
