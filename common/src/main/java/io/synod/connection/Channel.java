@@ -85,13 +85,20 @@ public final class Channel {
         return credit.get() > 0;
     }
 
-    /** Sends a message, which must not be changed afterwards. Waits while the other end, or the line, has no room. */
-    public void send(ByteBuffer message) throws ChannelEndedException, InterruptedException {
+    /** Waits until the other end has room, or the channel has ended. Returns false if the time is over first. */
+    boolean awaitRoom(long nanos) throws InterruptedException {
+        long begunNanos = System.nanoTime();
         sender = Thread.currentThread();
-        while (!hasRoom() && isOpen()) {
-            park(Long.MAX_VALUE);
+        for (long left = nanos; left > 0 && !hasRoom() && isOpen(); left = nanos - (System.nanoTime() - begunNanos)) {
+            park(left);
         }
         sender = null;
+        return hasRoom() || !isOpen();
+    }
+
+    /** Sends a message, which must not be changed afterwards. Waits while the other end, or the line, has no room. */
+    public void send(ByteBuffer message) throws ChannelEndedException, InterruptedException {
+        var unused = awaitRoom(Long.MAX_VALUE);
         credit.addAndGet(-(long) message.remaining() - OVERHEAD_BYTES);
         do {
             // The frames of other channels get between those of a large message.

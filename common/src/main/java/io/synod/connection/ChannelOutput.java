@@ -3,6 +3,7 @@ package io.synod.connection;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -10,8 +11,11 @@ import java.util.Arrays;
 public final class ChannelOutput extends OutputStream {
 
     private final Channel channel;
+    private final long waitNanosMax;
 
-    public ChannelOutput(Channel channel) {
+    /** @param waitNanosMax the longest wait for room at the other end */
+    public ChannelOutput(Channel channel, long waitNanosMax) {
+        this.waitNanosMax = waitNanosMax;
         this.channel = channel;
     }
 
@@ -24,6 +28,9 @@ public final class ChannelOutput extends OutputStream {
     public void write(byte[] bytes, int from, int length) throws IOException {
         try {
             for (int at = 0; at < length; at += Multiplexer.PART_BYTES_MAX) {
+                if (!channel.awaitRoom(waitNanosMax)) {
+                    throw new SocketTimeoutException("the other end takes no more of a body");
+                }
                 channel.send(ByteBuffer.wrap(Arrays.copyOfRange(bytes, from + at,
                         from + Math.min(length, at + Multiplexer.PART_BYTES_MAX))));
             }

@@ -1,6 +1,8 @@
 package io.synod.service.learner;
 
+import io.synod.boot.http.SocketTokens;
 import io.synod.connection.Multiplexer;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.api.ConnectionApi;
 import io.synod.node.connection.ApplicationConnection;
 import io.synod.node.connection.Connections;
@@ -24,6 +26,7 @@ final class ConnectionWebSocketHandler extends AbstractWebSocketHandler implemen
     static final String HANDSHAKE = "synod.handshake";
 
     private static final String CONNECTION = "synod.connection";
+    private static final String TOKEN = "synod.token";
 
     private final Connections connections;
 
@@ -45,8 +48,10 @@ final class ConnectionWebSocketHandler extends AbstractWebSocketHandler implemen
         session.getUserProperties().put(ValuesWebSocketHandler.SEND_TIMEOUT,
                 TimeUnit.NANOSECONDS.toMillis(connections.silenceNanosMax()));
         socket.setBinaryMessageSizeLimit(Multiplexer.MESSAGE_BYTES_MAX);
-        socket.getAttributes().put(CONNECTION,
-                connections.start(handshake, new SpringSubscriberSocket(socket, session.getBasicRemote())));
+        ApplicationConnection connection =
+                connections.start(handshake, new SpringSubscriberSocket(socket, session.getBasicRemote()));
+        socket.getAttributes().put(CONNECTION, connection);
+        socket.getAttributes().put(TOKEN, SocketTokens.watch(socket, connection::endWithToken, connection::interrupt));
     }
 
     private static void tell(WebSocketSession socket, Consumer<ApplicationConnection> news) {
@@ -68,5 +73,8 @@ final class ConnectionWebSocketHandler extends AbstractWebSocketHandler implemen
     @Override
     public void afterConnectionClosed(WebSocketSession socket, CloseStatus status) {
         tell(socket, connection -> connection.end(SubscriptionEnd.Kind.DISCONNECTED));
+        if (socket.getAttributes().get(TOKEN) instanceof TokenWatch watch) {
+            watch.close();
+        }
     }
 }

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -236,6 +237,18 @@ class ConnectionByUrlTests {
         await().atMost(SOON).until(() -> members.call(2, "/api/checkpoints/latest?name=synod-object/shop-blob", null,
                 "Authorization", "Bearer " + token("all")).headers().firstValueAsLong("Synod-Instance")
                 .orElse(0) >= instance);
+    }
+
+    @Test
+    void theLastTokenServesWhileItsSupplierFails() throws IOException {
+        Iterator<String> onlyOne = List.of(token("all")).iterator();
+        ConnectOptions failing = ConnectOptions.DEFAULT.withTokens(onlyOne::next);
+        try (Synod synod = Synod.connect("synod://" + balancer.address(), failing)) {
+            synod.log(Codec.TEXT).append("before").join();
+            balancer.breakAll();
+
+            assertThat(synod.log(Codec.TEXT).append("after")).succeedsWithin(SOON);
+        }
     }
 
     @Test

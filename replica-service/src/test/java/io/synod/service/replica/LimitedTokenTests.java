@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.synod.answer.JsonDoc;
 import io.synod.connection.Channel;
+import io.synod.connection.ChannelEndedException;
 import io.synod.learner.relay.SessionReport;
 import io.synod.node.api.Api;
 import io.synod.node.http.Call;
@@ -292,6 +293,8 @@ class LimitedTokenTests {
                 assertThat(other.submit(value, null)).isInstanceOf(SessionReport.Rejected.class);
                 assertThat(owner.submit(value, "k")).isNotInstanceOf(SessionReport.Rejected.class);
             }
+            assertThatThrownBy(() -> other.send("POST /api/values?x=1#&stream=own", "v"))
+                    .isInstanceOf(ChannelEndedException.class);
             assertThat(other.submit(Bytes.ofUtf8("plain"), null)).isInstanceOf(SessionReport.Rejected.class);
             assertThat(other.submit(new Labels(List.of("own"), Map.of()).attachTo(Bytes.EMPTY), "k"))
                     .as("the owner has used that key too").isInstanceOf(SessionReport.Placed.class);

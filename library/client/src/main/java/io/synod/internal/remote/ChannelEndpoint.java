@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelEndpoint implements Endpoint {
 
     private static final long RETRY_MILLIS = 50;
+    private static final long LAST_TRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final String OTHER_LOG = "urn:synod:problem:other-log";
     private static final String DAMAGED = "urn:synod:problem:damaged";
 
@@ -96,6 +98,7 @@ public final class ChannelEndpoint implements Endpoint {
     private Reply exchange(CallHead head, Body body, @Nullable OutputStream into, Duration wait, boolean isRepeatable)
             throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + connection.deadlineNanos();
+        boolean hasMoved = false;
         while (true) {
             Line line = connection.awaitLine(endNanos);
             // No other learner is asked meanwhile, so the call waits long enough for a hung one to be left.
@@ -103,12 +106,19 @@ public final class ChannelEndpoint implements Endpoint {
                 Reply reply = begun.read(into);
                 boolean isUnavailable = reply.status() == HttpURLConnection.HTTP_UNAVAILABLE;
                 boolean isLate = System.nanoTime() - endNanos > 0;
-                if (isUnavailable && isLate) {
+                if (isUnavailable && isLate && !hasMoved) {
+                    // A learner that lags refuses only after the usual deadline, and another may answer at once.
                     connection.tryAnother(line, HttpStreamCalls.refusal(reply.status(), reply.body()));
+                    hasMoved = true;
+                    isLate = line.isOpen();
+                    endNanos = System.nanoTime() + LAST_TRY_NANOS;
                 }
                 if (!(movesOn(line, head, reply) || isUnavailable && isRepeatable) || isLate) {
                     return reply;
                 }
+            } catch (SocketTimeoutException e) {
+                connection.tryAnother(line, "it does not answer a call");
+                throw e;
             } catch (ChannelEndedException e) {
                 if (!isRepeatable || System.nanoTime() - endNanos > 0) {
                     throw e;
@@ -125,7 +135,7 @@ public final class ChannelEndpoint implements Endpoint {
             throws IOException, InterruptedException {
         Channel channel = line.open(Channel.Kind.CALL, request.toMessage());
         try {
-            upload(body, channel);
+            upload(body, channel, waitNanos);
             CallHead head = CallHead.take(channel, waitNanos);
             return new Begun(line, channel, Integer.parseInt(head.line()), head, waitNanos);
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -134,9 +144,9 @@ public final class ChannelEndpoint implements Endpoint {
         }
     }
 
-    private static void upload(Body body, Channel channel) throws IOException {
+    private static void upload(Body body, Channel channel, long waitNanos) throws IOException {
         try (InputStream source = body.source().get()) {
-            source.transferTo(new ChannelOutput(channel));
+            source.transferTo(new ChannelOutput(channel, waitNanos));
         } catch (ChannelEndedException ignored) {
             // The learner may have answered before it had the whole body. Otherwise the wait for that answer fails.
         }
@@ -158,7 +168,7 @@ public final class ChannelEndpoint implements Endpoint {
         }
         return request.bodyBytes() == 0 && (reply.status() == HttpURLConnection.HTTP_GONE
                 || OTHER_LOG.equals(problem.type()) || DAMAGED.equals(problem.type()))
-                && connection.onLack(line, detail);
+                && connection.onLack(line, request.line(), detail);
     }
 
     @Override

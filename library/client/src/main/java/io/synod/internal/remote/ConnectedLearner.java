@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,12 +55,15 @@ public final class ConnectedLearner extends CalledLearner {
             ChannelEndpoint.Begun begun =
                     ChannelEndpoint.begin(line, request, Endpoint.Body.NONE, ANSWER_MAX.toNanos());
             if (begun.status() == HttpURLConnection.HTTP_OK) {
-                return new Frames(line, begun.channel());
+                return new Frames(line, begun.channel(), request.line());
             }
             try (begun) {
                 Endpoint.Reply reply = begun.read(null);
                 refusal = new Disconnection(calls.movesOn(line, request, reply) ? Disconnection.BROKEN : reply.status(),
                         this + ": " + HttpStreamCalls.refusal(reply.status(), reply.body()));
+            }
+            if (refusal.code() == HttpURLConnection.HTTP_UNAVAILABLE) {
+                connection.onNoPlace(line, refusal.reason());
             }
         } catch (IOException e) {
             refusal = new Disconnection(Disconnection.BROKEN, StreamCalls.why(e));
@@ -79,8 +83,10 @@ public final class ConnectedLearner extends CalledLearner {
 
         private final Line line;
         private final Channel channel;
+        private final String request;
 
-        Frames(Line line, Channel channel) {
+        Frames(Line line, Channel channel, String request) {
+            this.request = request;
             this.line = line;
             this.channel = channel;
         }
@@ -94,7 +100,7 @@ public final class ConnectedLearner extends CalledLearner {
                 return channel.take(nanos);
             } catch (ChannelEndedException e) {
                 String why = StreamCalls.why(e);
-                boolean movesOn = LACKS.contains(e.code()) && connection.onLack(line, why);
+                boolean movesOn = LACKS.contains(e.code()) && connection.onLack(line, request, why);
                 return new Disconnection(movesOn ? Disconnection.BROKEN : e.code(), why);
             }
         }
@@ -152,9 +158,17 @@ public final class ConnectedLearner extends CalledLearner {
     /** The learner first fetches what the other learners have (rule O2). */
     @Override
     public Newest newestSnapshot(String name) throws IOException {
-        LongBuffer newest = numbers("/peer/newest", Map.of("name", name), 2);
-        return newest.get(0) > 0 ? new Newest.Has(newest.get(0), Duration.ofMillis(newest.get(1)))
-                : newest.get(0) == 0 ? new Newest.None() : new Newest.KeepsNothing();
+        ByteBuffer answer = ByteBuffer.wrap(get("/peer/newest", Map.of("name", name)));
+        if (answer.remaining() < 2 * Long.BYTES) {
+            throw new IOException("its answer is cut short");
+        }
+        long instance = answer.getLong();
+        Duration age = Duration.ofMillis(answer.getLong());
+        if (answer.hasRemaining()) {
+            return new Newest.InDoubt(StandardCharsets.UTF_8.decode(answer).toString());
+        }
+        return instance > 0 ? new Newest.Has(instance, age)
+                : instance == 0 ? new Newest.None() : new Newest.KeepsNothing();
     }
 
     @Override

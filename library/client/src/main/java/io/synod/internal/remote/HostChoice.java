@@ -4,13 +4,13 @@ import io.synod.connection.LearnerHeartbeat;
 import io.synod.internal.read.learner.Disconnection;
 import io.synod.role.Deterministic;
 import io.synod.udp.address.PeerAddress;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which host a connection tries next, how long it pauses, when it leaves a learner, and when a refused token
@@ -30,26 +30,29 @@ final class HostChoice {
 
     /** A service may need a moment to fetch the key that has signed a supplier's first token. */
     private static final long FIRST_TOKEN_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final long LACK_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LACK_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int HANDSHAKE_MILLIS_MIN = 2_000;
     private static final int HANDSHAKE_MILLIS_MAX = 10_000;
+
+    /** The learners that have said that they lack what one request asks for, once for each time. */
+    private record Lack(long sinceNanos, List<Integer> learners) {}
 
     private final List<PeerAddress> hosts;
     private final boolean hasSupplier;
     private final Map<PeerAddress, Disconnection> failures = new LinkedHashMap<>();
-    private final Set<Integer> lacking = new LinkedHashSet<>();
+    private final Map<String, Lack> lacks = new LinkedHashMap<>();
     private int next;
 
     /** How many attempts in a row have failed or ended soon, and how many of them have met a learner with trouble. */
     private long attempts;
     private int troubled;
     private boolean wasConnected;
-    private long changedNanos;
-    private long lackNanos;
-    private int lacks;
+    private long connectedNanos;
 
-    HostChoice(List<PeerAddress> hosts, boolean hasSupplier, long nowNanos) {
-        this.changedNanos = nowNanos;
+    /** When a token was first refused since the last connection; null if none was. */
+    private @Nullable Long refusedNanos;
+
+    HostChoice(List<PeerAddress> hosts, boolean hasSupplier) {
         this.hosts = hosts;
         this.hasSupplier = hasSupplier;
     }
@@ -66,18 +69,21 @@ final class HostChoice {
 
     void onConnected(long nowNanos) {
         failures.clear();
+        refusedNanos = null;
         wasConnected = true;
-        changedNanos = nowNanos;
+        connectedNanos = nowNanos;
     }
 
     /** Says that the connection has ended. {@link #onFailed} follows. */
     void onDisconnected(long nowNanos) {
-        attempts = nowNanos - changedNanos >= LASTING_NANOS ? 0 : attempts;
-        changedNanos = nowNanos;
+        attempts = nowNanos - connectedNanos >= LASTING_NANOS ? 0 : attempts;
     }
 
     /** Goes on to the next host, and returns the pause before it is tried, in nanoseconds. */
-    long onFailed(Disconnection why) {
+    long onFailed(Disconnection why, long nowNanos) {
+        if (refusedNanos == null && refusesToken(why)) {
+            refusedNanos = nowNanos;
+        }
         failures.put(host(), why);
         next = (next + 1) % hosts.size();
         attempts++;
@@ -108,12 +114,12 @@ final class HostChoice {
 
     /** Returns whether the token is refused, and there is no hope for another. */
     boolean isDenied(long nowNanos) {
-        return hasTriedAll() && failures.values().stream().anyMatch(HostChoice::refusesToken)
-                && !(hasSupplier && nowNanos - changedNanos < (wasConnected ? RENEWAL_NANOS_MAX : FIRST_TOKEN_NANOS));
+        return refusedNanos != null && hasTriedAll() && failures.values().stream().anyMatch(HostChoice::refusesToken)
+                && !(hasSupplier && nowNanos - refusedNanos < (wasConnected ? RENEWAL_NANOS_MAX : FIRST_TOKEN_NANOS));
     }
 
     /** A service answers 429 to a wrong token if it has had many. */
-    private static boolean refusesToken(Disconnection why) {
+    static boolean refusesToken(Disconnection why) {
         return why.code() == 401 || why.code() == 403 || why.code() == 429 && why.reason().contains("wrong tokens");
     }
 
@@ -124,7 +130,7 @@ final class HostChoice {
             return false;
         }
         troubled++;
-        return troubled <= triesFor(learner) || nowNanos - changedNanos >= LASTING_NANOS;
+        return troubled <= triesFor(learner) || nowNanos - connectedNanos >= LASTING_NANOS;
     }
 
     /** Returns whether another connection may lead to another learner. */
@@ -136,18 +142,22 @@ final class HostChoice {
         return 2 * learner.learners();
     }
 
-    /** Says that a learner lacks a part of the log, and returns whether another learner should be tried. */
-    boolean onLack(LearnerHeartbeat learner, long nowNanos) {
-        if (lacks == 0 || nowNanos - lackNanos > LACK_NANOS) {
-            lacking.clear();
-            lacks = 0;
-        }
-        lacking.add(learner.id());
-        if (lacking.size() >= learner.learners() || lacks >= triesFor(learner)) {
+    /** Returns whether a learner without places for readers is left. Each move interrupts the readers that have one. */
+    boolean leavesFull(long nowNanos) {
+        return nowNanos - connectedNanos >= LASTING_NANOS;
+    }
+
+    /** Says that a learner lacks what a request asks for, and returns whether another learner should be tried. */
+    boolean onLack(String request, LearnerHeartbeat learner, long nowNanos) {
+        lacks.values().removeIf(lack -> nowNanos - lack.sinceNanos > LACK_NANOS);
+        List<Integer> lacking = lacks.computeIfAbsent(request, first -> new Lack(nowNanos, new ArrayList<>())).learners;
+        if (lacking.size() >= triesFor(learner)) {
             return false;
         }
-        lacks++;
-        lackNanos = nowNanos;
+        lacking.add(learner.id());
+        if (lacking.stream().distinct().count() >= learner.learners()) {
+            return false;
+        }
         attempts = 0;
         return true;
     }

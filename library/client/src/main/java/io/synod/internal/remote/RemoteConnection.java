@@ -63,9 +63,12 @@ public final class RemoteConnection implements AutoCloseable {
     private volatile boolean awaitsToken;
     private volatile boolean closed;
 
-    /** Only the connection's thread uses these two fields. */
-    private boolean hasWarned;
-    private long warnedNanos;
+    private volatile boolean hasWarned;
+    private volatile long warnedNanos;
+    private volatile long askedNanos;
+
+    /** The supplier's last token, unless a host has refused it. Only the connection's thread uses it. */
+    private @Nullable String lastToken;
 
     /**
      * Starts to connect in the background.
@@ -81,7 +84,7 @@ public final class RemoteConnection implements AutoCloseable {
         this.tokens = tokens;
         this.deadlineNanos = deadline.toNanos();
         this.dialer = dialer;
-        this.hosts = new HostChoice(url.hosts(), tokens != null, System.nanoTime());
+        this.hosts = new HostChoice(url.hosts(), tokens != null);
         thread.start();
     }
 
@@ -95,9 +98,12 @@ public final class RemoteConnection implements AutoCloseable {
         try {
             while (!closed) {
                 Disconnection why = attempt();
-                long pauseNanos = ask(choice -> choice.onFailed(why));
+                long pauseNanos = ask(choice -> choice.onFailed(why, System.nanoTime()));
+                lastToken = HostChoice.refusesToken(why) ? null : lastToken;
                 tell();
-                warnIfDue();
+                if (ask(HostChoice::hasTriedAll)) {
+                    warnIfDue(obstacle());
+                }
                 // Applications that have lost the same learner must not all come back at the same moment.
                 TimeUnit.NANOSECONDS.sleep(pauseNanos / 2 + random.nextLong(pauseNanos / 2 + 1));
             }
@@ -118,10 +124,8 @@ public final class RemoteConnection implements AutoCloseable {
             return explained(host, e.end());
         } catch (RuntimeException | Error e) {
             // Nothing else would ever connect again.
-            return new Disconnection(Disconnection.BROKEN,
-                    (awaitsToken ? "the supplier of tokens has failed: " : host + ": ") + e);
+            return new Disconnection(Disconnection.BROKEN, host + ": " + e);
         } finally {
-            awaitsToken = false;
             if (line != null) {
                 line = null;
                 synchronized (hosts) {
@@ -131,17 +135,28 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
-    private @Nullable String authorization() {
+    private @Nullable String authorization() throws LearnerCalls.NotOpenedException {
         if (tokens == null) {
             return url.token() == null ? null : "Bearer " + url.token();
         }
+        askedNanos = System.nanoTime();
         awaitsToken = true;
-        String token = Objects.requireNonNullElse(tokens.get(), "").strip();
-        if (!ConnectionString.isToken(token)) {
-            throw new IllegalArgumentException("a token is printable ASCII without blanks, and without 'Bearer '");
+        try {
+            String token = Objects.requireNonNullElse(tokens.get(), "").strip();
+            if (!ConnectionString.isToken(token)) {
+                throw new IllegalArgumentException("a token is printable ASCII without blanks, and without 'Bearer '");
+            }
+            lastToken = token;
+        } catch (Exception e) {
+            // Kotlin throws checked exceptions too. A provider that is down does not end the token that it has given.
+            if (lastToken == null) {
+                throw new LearnerCalls.NotOpenedException(
+                        new Disconnection(Disconnection.BROKEN, "the supplier of tokens has failed: " + e));
+            }
+        } finally {
+            awaitsToken = false;
         }
-        awaitsToken = false;
-        return "Bearer " + token;
+        return "Bearer " + lastToken;
     }
 
     /** Shortens a refusal to its cause, and says what to do about those that a wrong URL or proxy gives. */
@@ -200,12 +215,11 @@ public final class RemoteConnection implements AutoCloseable {
     }
 
     /** Readers wait without end, so only the log shows why nothing comes. */
-    private void warnIfDue() {
-        if (!closed && ask(HostChoice::hasTriedAll)
-                && (!hasWarned || System.nanoTime() - warnedNanos > WARNING_NANOS)) {
+    private void warnIfDue(String obstacle) {
+        if (!closed && (!hasWarned || System.nanoTime() - warnedNanos > WARNING_NANOS)) {
             hasWarned = true;
             warnedNanos = System.nanoTime();
-            LOG.log(System.Logger.Level.WARNING, "Keeps trying to connect, since " + obstacle());
+            LOG.log(System.Logger.Level.WARNING, "Keeps trying, since " + obstacle);
         }
     }
 
@@ -242,6 +256,9 @@ public final class RemoteConnection implements AutoCloseable {
             try {
                 changes.awaitAdvanceInterruptibly(phase, endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
+                if (awaitsToken && System.nanoTime() - askedNanos > deadlineNanos) {
+                    warnIfDue(obstacle());
+                }
                 throw new ConnectException(obstacle());
             }
         }
@@ -291,9 +308,17 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
+    /** Says that a line's learner takes no more readers. */
+    void onNoPlace(Line at, String refusal) {
+        warnIfDue("a reader has no place: " + refusal);
+        if (ask(choice -> choice.leavesFull(System.nanoTime()))) {
+            tryAnother(at, refusal);
+        }
+    }
+
     /** Says that a line's learner lacks a part of the log. Returns whether the caller should ask at the next line. */
-    boolean onLack(Line at, String what) {
-        if (at.isOpen() && ask(choice -> choice.onLack(at.learner(), System.nanoTime()))) {
+    boolean onLack(Line at, String request, String what) {
+        if (at.isOpen() && ask(choice -> choice.onLack(request, at.learner(), System.nanoTime()))) {
             at.leave(what);
         }
         return !at.isOpen();

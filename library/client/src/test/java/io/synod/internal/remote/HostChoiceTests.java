@@ -23,40 +23,40 @@ class HostChoiceTests {
     }
 
     private static HostChoice refusedThrice(boolean hasSupplier) {
-        HostChoice choice = new HostChoice(List.of(ONE), hasSupplier, 0);
+        HostChoice choice = new HostChoice(List.of(ONE), hasSupplier);
         choice.onConnected(0);
         choice.onDisconnected(10 * SECOND);
         for (int i = 0; i < 3; i++) {
-            assertThat(choice.isDenied(10 * SECOND)).isFalse();
-            var _ = choice.onFailed(WRONG_TOKEN);
+            assertThat(choice.isDenied(500 * SECOND)).isFalse();
+            var _ = choice.onFailed(WRONG_TOKEN, 500 * SECOND);
         }
         return choice;
     }
 
     @Test
     void pausesOnlyBetweenRoundsOfAllHostsAndForASecondAtMost() {
-        HostChoice choice = new HostChoice(List.of(ONE, TWO), false, 0);
+        HostChoice choice = new HostChoice(List.of(ONE, TWO), false);
         long pause = 0;
         for (int round = 0; round < 200; round++) {
             assertThat(choice.host()).isEqualTo(ONE);
-            assertThat(choice.onFailed(DOWN)).isZero();
+            assertThat(choice.onFailed(DOWN, 0)).isZero();
             assertThat(choice.host()).isEqualTo(TWO);
-            pause = choice.onFailed(DOWN);
+            pause = choice.onFailed(DOWN, 0);
             assertThat(pause).isBetween(1L, SECOND);
         }
         assertThat(pause).isEqualTo(SECOND);
     }
 
     @Test
-    void aFixedTokenIsDeniedAtOnceAndASuppliersAfterAMinute() {
-        assertThat(refusedThrice(false).isDenied(10 * SECOND)).isTrue();
-        assertThat(refusedThrice(true).isDenied(69 * SECOND)).isFalse();
-        assertThat(refusedThrice(true).isDenied(71 * SECOND)).isTrue();
+    void aFixedTokenIsDeniedAtOnceAndASuppliersAMinuteAfterTheFirstRefusal() {
+        assertThat(refusedThrice(false).isDenied(500 * SECOND)).isTrue();
+        assertThat(refusedThrice(true).isDenied(559 * SECOND)).isFalse();
+        assertThat(refusedThrice(true).isDenied(561 * SECOND)).isTrue();
     }
 
     @Test
     void staysForAWhileIfAllLearnersHaveTrouble() {
-        HostChoice choice = new HostChoice(List.of(ONE), false, 0);
+        HostChoice choice = new HostChoice(List.of(ONE), false);
         choice.onConnected(0);
 
         assertThat(IntStream.range(0, 20).filter(i -> choice.leaves(learner(i % 3, "cut off"), 0))).hasSize(6);
@@ -66,10 +66,10 @@ class HostChoiceTests {
 
     @Test
     void aPartOfTheLogIsGoneWhenEachLearnerLacksItOrNoOtherIsReached() {
-        HostChoice choice = new HostChoice(List.of(ONE), false, 0);
+        HostChoice choice = new HostChoice(List.of(ONE), false);
 
-        assertThat(IntStream.range(0, 3).mapToObj(id -> choice.onLack(learner(id, ""), 0)))
+        assertThat(IntStream.range(0, 3).mapToObj(id -> choice.onLack("from=1", learner(id, ""), 0)))
                 .containsExactly(true, true, false);
-        assertThat(IntStream.range(0, 20).filter(_ -> choice.onLack(learner(0, ""), 60 * SECOND))).hasSize(6);
+        assertThat(IntStream.range(0, 20).filter(_ -> choice.onLack("from=2", learner(0, ""), 0))).hasSize(6);
     }
 }

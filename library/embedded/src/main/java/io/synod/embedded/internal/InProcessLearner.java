@@ -17,6 +17,7 @@ import io.synod.node.reading.StreamPages;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamListing;
@@ -190,7 +191,15 @@ final class InProcessLearner implements LearnerCalls {
         if (learner.checkpoints().store() == null) {
             return new Newest.KeepsNothing();
         }
-        Checkpoint newest = learner.checkpointToBeginAt(object);
+        Checkpoint newest;
+        try {
+            newest = learner.checkpointToBeginAt(object);
+        } catch (IOException e) {
+            if (object.startsWith(ObjectLayout.SKIPS)) {
+                throw e;
+            }
+            return new Newest.InDoubt(String.valueOf(e.getMessage()));
+        }
         return newest == null ? new Newest.None()
                 : new Newest.Has(newest.instance(),
                         Duration.ofMillis(System.currentTimeMillis() - newest.timeMillis()));

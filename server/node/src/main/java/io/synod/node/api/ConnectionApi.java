@@ -15,8 +15,10 @@ import io.synod.node.http.Call;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.entry.ObjectLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The connection of the Java library, and the calls that only it needs. Only our programs make these calls. */
@@ -55,7 +57,10 @@ public final class ConnectionApi {
         return new Call("GET", path, id, summary).at(LEARNER).unpublished().answer(200, summary, bytes(Call.BYTES));
     }
 
-    /** Returns the instance and the age in milliseconds. The instance is 0 for none, and -1 without a disk. */
+    /**
+     * Returns the instance and the age in milliseconds. The instance is 0 for none, and -1 without a disk. If another
+     * learner may have the snapshot, a text says so: a new object needs none, and must begin while a learner is down.
+     */
     private static byte[] newest(LearnerPart learner, String name) throws InterruptedException {
         if (learner.checkpoints().store() == null) {
             return longs(-1, 0);
@@ -65,7 +70,12 @@ public final class ConnectionApi {
             return newest == null ? longs(0, 0)
                     : longs(newest.instance(), learner.scheduler().currentTimeMillis() - newest.timeMillis());
         } catch (IOException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
+            String doubt = String.valueOf(e.getMessage());
+            if (name.startsWith(ObjectLayout.SKIPS)) {
+                throw ProblemException.unavailable(ProblemType.UNAVAILABLE, doubt);
+            }
+            byte[] text = doubt.getBytes(StandardCharsets.UTF_8);
+            return ByteBuffer.allocate(2 * Long.BYTES + text.length).put(2 * Long.BYTES, text).array();
         }
     }
 

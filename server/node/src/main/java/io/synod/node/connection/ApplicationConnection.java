@@ -43,6 +43,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final Semaphore sessions = new Semaphore(SESSIONS_MAX);
     private final AtomicReference<@Nullable Closing> closing = new AtomicReference<>();
     private final CountDownLatch gone = new CountDownLatch(1);
+    private volatile @Nullable Thread writer;
     private volatile long heardNanos = System.nanoTime();
 
     /** This object's monitor guards these two fields. */
@@ -75,6 +76,19 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         end(why.code(), why.end().reason());
     }
 
+    /** Ends the connection soon, because its token has ended. The call does not wait. */
+    public void endWithToken() {
+        end(TokenWatch.CLOSE_CODE, TokenWatch.REASON);
+    }
+
+    /** Interrupts a send that still waits although its socket is closed. */
+    public void interrupt() {
+        Thread sending = writer;
+        if (sending != null) {
+            sending.interrupt();
+        }
+    }
+
     private void end(int code, String reason) {
         closing.compareAndSet(null, new Closing(code, reason));
         channels.end(reason);
@@ -82,14 +96,13 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
 
     /** Sends until the connection ends, and then closes the WebSocket. */
     void write() {
-        // Nothing is queued after the end, so a send that waits for the application gives it nothing new.
-        TokenWatch token = TokenWatch.start(handshake.caller(), () -> end(TokenWatch.CLOSE_CODE, TokenWatch.REASON));
+        writer = Thread.currentThread();
         try {
             channels.write(socket::sendBinary);
         } catch (IOException | IllegalStateException | InterruptedException e) {
             log.debug("The application at {} is gone: {}", handshake, e.toString());
         } finally {
-            token.close();
+            writer = null;
             end(SubscriptionEnd.Kind.FAILED);
             close(Objects.requireNonNull(closing.get()));
             gone.countDown();

@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelExchange implements Exchange {
 
     private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-    private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!-~]*)");
+
+    /** A request has no fragment. A learner that forwards a call would drop what follows its sign, after the check. */
+    private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!-~&&[^#]]*)");
 
     private final Channel channel;
     private final Connections.Handshake handshake;
@@ -150,7 +152,7 @@ public final class ChannelExchange implements Exchange {
         // The other headers are for browsers and caches, and would be most of a small answer.
         own.keySet().removeIf(name -> !name.startsWith("Synod-"));
         channel.post(new CallHead(Integer.toString(status), method.equals("HEAD") ? 0 : length, own).toMessage());
-        return new ChannelOutput(channel);
+        return new ChannelOutput(channel, SILENCE_NANOS_MAX);
     }
 
     @Override

@@ -20,10 +20,10 @@ import io.synod.node.reading.subscription.SubscriptionEnd;
 import io.synod.protocol.LogId;
 import io.synod.submission.concurrent.ByteBudget;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class Connections implements AutoCloseable {
 
     /** A connection takes about 200 kB while it is idle. */
-    static final int CONNECTIONS_MAX = 1_024;
+    private static final int CONNECTIONS_MAX = 1_024;
+    private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** What the handshake of a connection has shown. Each call within the connection counts as showing it again. */
     public record Handshake(@Nullable Caller caller, @Nullable String authorization, String source, String host) {
@@ -85,7 +86,10 @@ public final class Connections implements AutoCloseable {
                 exchange.host());
     }
 
-    /** Begins to serve a WebSocket, whose {@link SubscriberSocket#sendBinary} must not keep the buffer. */
+    /**
+     * Begins to serve a WebSocket, whose {@link SubscriberSocket#sendBinary} must not keep the buffer. The caller
+     * watches the token, since only it can break off a send that waits.
+     */
     public ApplicationConnection start(Handshake handshake, SubscriberSocket socket) {
         ApplicationConnection connection = new ApplicationConnection(this, handshake, socket);
         open.add(connection);
@@ -127,11 +131,21 @@ public final class Connections implements AutoCloseable {
 
     LearnerHeartbeat heartbeat() {
         DeliveredLog log = node.learner().log();
-        String trouble = Stream.of(Optional.ofNullable(log.stopped()), Optional.ofNullable(log.paused()))
-                .flatMap(Optional::stream).findFirst()
-                .orElse(node.learner().isCatchingUp() ? "it is catching up from another learner" : "");
         return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
-                node.core().node().memberships().newest().layout().learnerIds().count(), trouble);
+                node.core().node().memberships().newest().layout().learnerIds().count(), trouble(log));
+    }
+
+    private String trouble(DeliveredLog log) {
+        String stopped = log.stopped();
+        String paused = stopped == null ? log.paused() : stopped;
+        if (paused != null) {
+            return paused;
+        }
+        // Only the loop notices that the learner is cut off, and another thread sends the heartbeat.
+        if (node.loop().sinceLastRoundNanos() > STUCK_NANOS) {
+            return "its loop does not run";
+        }
+        return node.learner().isCatchingUp() ? "it is catching up from another learner" : "";
     }
 
     /** Sends all applications to other learners, and waits a little until they are told. */

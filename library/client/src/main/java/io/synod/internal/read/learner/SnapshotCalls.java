@@ -24,6 +24,9 @@ public interface SnapshotCalls {
 
         record None() implements Newest {}
 
+        /** The learner answers for the others too, and one of them may have a snapshot that it does not give. */
+        record InDoubt(String why) implements Newest {}
+
         /** The learner has no disk. */
         record KeepsNothing() implements Newest {}
     }

@@ -145,8 +145,7 @@ public final class CopyMachine {
     /** Stops the copy for good, and fails all calls. */
     public LoadStep stop(RuntimeException why) {
         parts.status().stop(why);
-        String text = String.valueOf(parts.status().whyStopped());
-        Failure stopped = why instanceof Failure.Denied ? new Failure.Denied(text) : new Failure(text, why);
+        Failure stopped = parts.status().refusal(String.valueOf(parts.status().whyStopped()));
         Failure unknown = new Failure.OutcomeUnknown("the copy of '" + parts.name()
                 + "' here stopped before it saw the command's outcome: " + why.getMessage());
         parts.emit(new CopyEffect.Stopped(stopped));

@@ -127,7 +127,7 @@ public final class CopyStatus {
     public void requireRunning() {
         String why = whyStopped();
         if (why != null) {
-            throw new Failure(why, failure);
+            throw refusal(why);
         }
     }
 
@@ -135,8 +135,13 @@ public final class CopyStatus {
     public void requireAvailable() {
         String why = whyUnavailable();
         if (why != null) {
-            throw new Failure(why, failure);
+            throw refusal(why);
         }
+    }
+
+    /** Returns the failure of a call that this copy does not answer. */
+    Failure refusal(String why) {
+        return failure instanceof Failure.Denied ? new Failure.Denied(why) : new Failure(why, failure);
     }
 
     /** Returns a line for each problem with which the copy goes on answering. */

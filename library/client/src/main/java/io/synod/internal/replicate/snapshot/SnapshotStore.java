@@ -303,6 +303,9 @@ public final class SnapshotStore {
                 answers.newest = new Newest(has.instance(), has.age());
                 answers.holder = learner;
             }
+            if (answer instanceof SnapshotCalls.Newest.InDoubt(String why)) {
+                answers.silent = learner + ": " + why;
+            }
             answers.diskless += answer instanceof SnapshotCalls.Newest.KeepsNothing ? 1 : 0;
             answers.answering.add(learner);
         });

@@ -30,6 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,7 @@ public final class HttpPort implements AutoCloseable {
     private final @Nullable SSLContext tls;
     private final Map<Connection, Thread> connections = new ConcurrentHashMap<>();
     private final Workers channels = new Workers("synod-channel", Integer.MAX_VALUE);
+    private final AtomicInteger channelTasks = new AtomicInteger();
     private volatile @Nullable Connections applications;
     private final PeriodicTask accepting = new PeriodicTask("synod-http");
     private final PeriodicTask watching = new PeriodicTask("synod-http-watch");
@@ -103,7 +106,8 @@ public final class HttpPort implements AutoCloseable {
             @Override
             public synchronized CallServer get() {
                 if (made == null) {
-                    made = newServer(table.get(), node, subscribers, new Connections(node, this, channels));
+                    made = newServer(table.get(), node, subscribers,
+                            new Connections(node, this, task -> runChannel(task, subscribers)));
                 }
                 return made;
             }
@@ -121,6 +125,19 @@ public final class HttpPort implements AutoCloseable {
         ServedNode served = new ServedNode(node, new NodeReport(node, List::of), guard.tickets(), subscribers);
         return new CallServer(table, guard, table.bind(served, own).stream()
                 .filter(binding -> binding.call().whyNotEmbedded() == null).toList());
+    }
+
+    /** A subscriber gets a thread of the kind that has served its call, so subscribers count against the bound too. */
+    private void runChannel(Runnable task, Subscribers subscribers) {
+        Executor threads = channelTasks.incrementAndGet() + subscribers.count() <= PLATFORM_THREADS_MAX ? channels
+                : Thread.ofVirtual().name("synod-channel")::start;
+        threads.execute(() -> {
+            try {
+                task.run();
+            } finally {
+                channelTasks.decrementAndGet();
+            }
+        });
     }
 
     private void accept(Supplier<CallServer> server) {

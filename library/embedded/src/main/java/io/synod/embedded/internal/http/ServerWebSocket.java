@@ -100,8 +100,11 @@ final class ServerWebSocket implements SubscriberSocket {
         Connections.Handshake handshake = connections.admit(request);
         ServerWebSocket socket = upgrade((SocketExchange) request.exchange(), Multiplexer.PROTOCOL);
         ApplicationConnection application = connections.start(handshake, socket);
-        socket.listen(() -> {}, application::receive, application::end);
-        application.awaitEnd(connections.silenceNanosMax());
+        TokenWatch token = TokenWatch.start(request.caller(), application::endWithToken, socket.connection::abort);
+        try (token) {
+            socket.listen(() -> {}, application::receive, application::end);
+            application.awaitEnd(connections.silenceNanosMax());
+        }
     }
 
     private static ServerWebSocket upgrade(SocketExchange exchange, @Nullable String protocol) throws IOException {
