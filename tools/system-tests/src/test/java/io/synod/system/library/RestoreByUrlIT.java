@@ -47,9 +47,8 @@ class RestoreByUrlIT {
             History<String> undone = log.stream("seat").read();
             assertThat(Arrays.asList(ahead.poll(SOON), ahead.poll(SOON))).doesNotContainNull();
 
-            cluster.synod().run("stop").requireOk();
-            cluster.synod().run("restore", backup, "--yes").requireOk();
-            cluster.synod().run("up").requireOk();
+            cluster.synod().run("restore", backup, "--yes", "--cluster",
+                    cluster.synod().data().resolve("cluster.properties").toString()).requireOk();
 
             assertThatThrownBy(log.append(Append.of("stale").to("seat").ifUnchanged(undone))::join)
                     .hasCauseInstanceOf(LogGoneException.class);
