@@ -82,6 +82,10 @@ final class SubmissionRelay {
         } catch (URISyntaxException e) {
             throw ProblemException.badRequest("the query cannot be read: " + e.getReason() + ". Nothing is submitted.");
         }
+        if (target.getRawFragment() != null) {
+            // The client-service would get only the part before the '#', which is not what this learner has checked.
+            throw ProblemException.badRequest("the query has a '#'; write it as %23. Nothing is submitted.");
+        }
         handOn(request, target);
     }
 

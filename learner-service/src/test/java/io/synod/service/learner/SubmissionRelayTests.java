@@ -131,6 +131,18 @@ class SubmissionRelayTests {
     }
 
     @Test
+    void aQueryThatWouldLoseItsEndOnTheWayIsRefused() throws Exception {
+        for (String query : List.of("header=a:b#&stream=own", "stream=own#")) {
+            learner(there()).perform(post("/api/values").content("v").with(request -> {
+                request.setQueryString(query);
+                return request;
+            })).andExpect(status().isBadRequest()).andExpect(jsonPath("$.detail", containsString("%23")));
+        }
+        String escaped = "/api/values?stream=own%23";
+        learner(there()).perform(post(URI.create(escaped)).content("v")).andExpect(jsonPath("$.at").value(escaped));
+    }
+
+    @Test
     void theLogThatAnAppendNamesInAHeaderIsHandedOn() throws Exception {
         learner(there()).perform(post("/api/appends").content("{}").header("Synod-Log", "0000000000000abc"))
                 .andExpect(jsonPath("$.log").value("0000000000000abc"));
