@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Makes the tokens of a local cluster: one each for its commands, its applications and its services. */
 final class LocalTokens {
@@ -22,12 +25,14 @@ final class LocalTokens {
             new Owner("cluster", HttpRole.SUBMITTER, HttpProtection.SERVICE_TOKEN));
 
     private static final int ENTRIES_BYTES_MAX = 1 << 20;
+    private static final Pattern UP_TO_HASH = Pattern.compile("([^:]*:[^:]*:)[^\\s#,]*");
 
     private LocalTokens() {}
 
     /**
      * Makes each token whose file or entry is missing. A token without an entry was withdrawn, so it is replaced and
-     * not entered again. Entries that the user has added or changed stay.
+     * not entered again. Entries that the user has added or changed stay. If only the file is missing, the entry
+     * gets a new hash, and keeps its role and its rights.
      */
     static void makeMissing(Path directory) throws IOException {
         Path entries = directory.resolve(HttpProtection.ENTRIES);
@@ -40,11 +45,26 @@ final class LocalTokens {
             // The token's file is written last, so that the next start repeats a step that was cut short.
             Files.deleteIfExists(file);
             String token = TokenCommand.draw();
-            lines.removeIf(line -> isEntryOf(owner, line));
-            lines.add(new HttpToken(owner.name, owner.role, HttpToken.hashOf(token)).entry());
+            enter(owner, HttpToken.hashOf(token), lines);
             SecretFile.replace(entries, String.join("\n", lines) + "\n");
             SecretFile.replace(file, token + "\n");
         }
+    }
+
+    private static void enter(Owner owner, byte[] hash, List<String> lines) throws IOException {
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (isEntryOf(owner, line)) {
+                Matcher start = UP_TO_HASH.matcher(line);
+                if (!start.lookingAt()) {
+                    throw new IOException(
+                            "the entry of " + owner.name + " in " + HttpProtection.ENTRIES + " must be NAME:ROLE:HASH");
+                }
+                lines.set(i, start.group(1) + HexFormat.of().formatHex(hash) + line.substring(start.end()));
+                return;
+            }
+        }
+        lines.add(new HttpToken(owner.name, owner.role, hash).entry());
     }
 
     private static List<String> readLines(Path entries) throws IOException {

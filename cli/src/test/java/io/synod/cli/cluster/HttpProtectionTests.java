@@ -3,6 +3,7 @@ package io.synod.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.cluster.key.HttpToken;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,20 @@ class HttpProtectionTests {
 
         assertThat(read("url")).contains("@").doesNotContain(withdrawn);
         assertThat(read(HttpProtection.ENTRIES).lines()).containsAll(edited).hasSize(4);
+    }
+
+    @Test
+    void theSuccessorOfALostTokenKeepsItsRoleAndItsRights() throws IOException {
+        up(TOKENS);
+        Files.writeString(data.path().resolve(HttpProtection.ENTRIES), read(HttpProtection.ENTRIES)
+                .replaceFirst("application:submitter:(.*)", "application:reader:$1 read:stream:own- # narrowed"));
+        Files.delete(data.path().resolve(HttpProtection.APPLICATION_TOKEN));
+
+        up(TOKENS);
+
+        String hash = HexFormat.of().formatHex(HttpToken.hashOf(read(HttpProtection.APPLICATION_TOKEN)));
+        assertThat(read(HttpProtection.ENTRIES).lines()).hasSize(3)
+                .contains("application:reader:" + hash + " read:stream:own- # narrowed");
     }
 
     @Test
