@@ -14,12 +14,10 @@ record ClaimedRights(HttpRole role, Grant grant) {
 
     /** A bare word such as {@code operator} may be meant for another application. */
     private static final String ROLE_PREFIX = "synod:";
-    /**
-     * Matches misspelled rights too, since ignoring one could leave a role without its limit. It does not match the
-     * usual permissions of other applications, such as {@code read:users}.
-     */
-    private static final Pattern MEANT_AS_RIGHT = Pattern.compile(
-            "(?is)\\s*(read|write):(.*:.*|stream|consumer|object|lock)|[^:]*:(stream|consumer|object|lock):.*");
+    /** If a role alone allowed all names, misspelling or removing a token's last right would lift its limit. */
+    private static final String ALL_NAMES = "synod:all";
+    /** Does not match the permissions of other applications, such as {@code read:billing:invoices}. */
+    private static final Pattern MEANT_AS_RIGHT = Pattern.compile("(?s)(read|write):(stream|consumer|object|lock):.*");
 
     /**
      * Reads a claim, which is a string of words with blanks between them, or an array of words.
@@ -29,17 +27,24 @@ record ClaimedRights(HttpRole role, Grant grant) {
     static ClaimedRights of(Map<String, Object> claims, String name) {
         List<String> words = words(find(claims, name));
         List<String> rights = words.stream().filter(MEANT_AS_RIGHT.asMatchPredicate()).toList();
-        Grant grant = rights.isEmpty() ? Grant.ALL : Grant.parse(rights);
-        HttpRole named = words.stream().filter(word -> word.startsWith(ROLE_PREFIX)).map(ClaimedRights::roleOf)
-                .max(Comparator.naturalOrder()).orElse(null);
-        if (named != null) {
-            return new ClaimedRights(named, grant);
+        HttpRole named = words.stream().filter(word -> word.startsWith(ROLE_PREFIX) && !word.equals(ALL_NAMES))
+                .map(ClaimedRights::roleOf).max(Comparator.naturalOrder()).orElse(null);
+        if (words.contains(ALL_NAMES)) {
+            if (!rights.isEmpty()) {
+                throw new IllegalArgumentException("it has both " + ALL_NAMES + " and rights; give only one of them");
+            }
+            if (named == null) {
+                throw new IllegalArgumentException(ALL_NAMES + " needs a role such as synod:reader beside it");
+            }
+            return new ClaimedRights(named, Grant.ALL);
         }
         if (rights.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "it has neither a role such as synod:reader nor a right such as write:stream:orders-");
+            throw new IllegalArgumentException("it needs a right such as write:stream:orders-, or " + ALL_NAMES
+                    + " for all names together with a role such as synod:reader");
         }
-        return new ClaimedRights(grant.allowsWriting() ? HttpRole.SUBMITTER : HttpRole.READER, grant);
+        Grant grant = Grant.parse(rights);
+        HttpRole implied = grant.allowsWriting() ? HttpRole.SUBMITTER : HttpRole.READER;
+        return new ClaimedRights(named == null ? implied : named, grant);
     }
 
     /** A dot leads into an object, as in Keycloak's claims, or is part of a name, as in the URLs that Auth0 uses. */
@@ -66,6 +71,6 @@ record ClaimedRights(HttpRole role, Grant grant) {
     private static HttpRole roleOf(String word) {
         return Arrays.stream(HttpRole.values()).filter(role -> word.equals(ROLE_PREFIX + role.label())).findAny()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + word + "' is none of synod:reader, synod:submitter and synod:operator"));
+                        "'" + word + "' is none of synod:reader, synod:submitter, synod:operator and " + ALL_NAMES));
     }
 }

@@ -101,13 +101,13 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
             if (!THREE_PARTS.matcher(token).matches()) {
                 return null;
             }
-            caller = judge(token);
+            caller = judge(token, caller != null);
             verified.put(hash, caller);
         }
         return caller;
     }
 
-    private Caller judge(String token) {
+    private Caller judge(String token, boolean wasAccepted) {
         SignedJWT jwt;
         JWTClaimsSet claims;
         try {
@@ -120,7 +120,7 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         // The signature comes last, so that an expired or foreign token never causes a call to the provider.
         checkHeader(jwt);
         Instant expiry = checkClaims(claims);
-        Key key = requireSigner(jwt);
+        Key key = requireSigner(jwt, wasAccepted);
         String name = NAME_PREFIX + claims.getSubject();
         try {
             ClaimedRights rights = ClaimedRights.of(claims.getClaims(), claim);
@@ -164,12 +164,13 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         return expiry;
     }
 
-    private Key requireSigner(SignedJWT jwt) {
+    private Key requireSigner(SignedJWT jwt, boolean wasAccepted) {
         Key key = signer(jwt);
         if (key != null) {
             return key;
         }
-        boolean areCurrent = keys.refresh();
+        // The key of a token that was accepted before is not new but dropped, and its many callers need not wait.
+        boolean areCurrent = (wasAccepted && keys.areFresh()) || keys.refresh();
         key = signer(jwt);
         if (key == null) {
             throw areCurrent ? refused("no present key of the provider has signed it")

@@ -50,7 +50,7 @@ final class ProviderKeys implements AutoCloseable {
 
     private record Known(JWKSet set, Set<Key> keys) {}
 
-    private record Fetch(long endedNanos, @Nullable String failure) {}
+    private record Fetch(long begunNanos, long endedNanos, @Nullable String failure) {}
 
     private final String issuer;
     private final Timing timing;
@@ -60,7 +60,7 @@ final class ProviderKeys implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("paxos-jwt-keys").daemon().factory());
     private volatile Known known = new Known(new JWKSet(), Set.of());
     private volatile @Nullable Fetch last;
-    private @Nullable Future<Boolean> requested;
+    private @Nullable Future<?> requested;
 
     /** Begins to fetch the keys, and does not wait for them. */
     ProviderKeys(JwtSettings settings, Timing timing) {
@@ -78,17 +78,26 @@ final class ProviderKeys implements AutoCloseable {
         return known.keys().contains(key);
     }
 
-    /** Fetches the keys unless that has just been tried, and returns whether the keys are now known to be current. */
+    /** Returns whether the keys have been fetched within the last pause. */
+    boolean areFresh() {
+        Fetch fetch = last;
+        return fetch != null && fetch.failure() == null && pauseLeftNanos() > 0;
+    }
+
+    /**
+     * Fetches the keys once the pause is over. Returns whether a fetch that began after this call has succeeded, since
+     * an earlier fetch may lack a key that the provider has just begun to use.
+     */
     boolean refresh() {
-        Fetch recent = recent();
-        if (recent != null) {
-            return recent.failure() == null;
-        }
-        if (!waiters.tryAcquire()) {
+        long askedNanos = System.nanoTime();
+        boolean hasJustFailed = !areFresh() && pauseLeftNanos() > 0;
+        if (hasJustFailed || pauseLeftNanos() > timing.patience().toNanos() || !waiters.tryAcquire()) {
             return false;
         }
         try {
-            return request().get(timing.patience().toMillis(), TimeUnit.MILLISECONDS);
+            request().get(timing.patience().toMillis(), TimeUnit.MILLISECONDS);
+            Fetch fetch = last;
+            return fetch != null && fetch.failure() == null && fetch.begunNanos() - askedNanos >= 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -99,30 +108,30 @@ final class ProviderKeys implements AutoCloseable {
         }
     }
 
-    private @Nullable Fetch recent() {
+    private long pauseLeftNanos() {
         Fetch fetch = last;
-        return fetch != null && System.nanoTime() - fetch.endedNanos() < timing.pause().toNanos() ? fetch : null;
+        return fetch == null ? 0 : Math.max(0, timing.pause().toNanos() - (System.nanoTime() - fetch.endedNanos()));
     }
 
-    private synchronized Future<Boolean> request() {
+    private synchronized Future<?> request() {
         if (requested == null || requested.isDone()) {
-            requested = thread.submit(this::fetch);
+            requested = thread.schedule(this::fetch, pauseLeftNanos(), TimeUnit.NANOSECONDS);
         }
         return requested;
     }
 
-    private boolean fetch() {
-        Fetch recent = recent();
-        if (recent != null) {
-            return recent.failure() == null;
+    private void fetch() {
+        if (pauseLeftNanos() > 0) {
+            return;
         }
+        long begunNanos = System.nanoTime();
         Fetch before = last;
         String failure = null;
         try {
             take(client.fetchKeys(), before == null || before.failure() != null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
+            return;
         } catch (IOException | RuntimeException e) {
             // Nimbus throws unchecked exceptions for some malformed sets, and these must not end the periodic fetches.
             failure = printable(e instanceof IOException ? e.getMessage() : e);
@@ -131,8 +140,7 @@ final class ProviderKeys implements AutoCloseable {
                         known.keys().isEmpty() ? "no JWT is accepted" : "the known keys stay in force", failure);
             }
         }
-        last = new Fetch(System.nanoTime(), failure);
-        return failure == null;
+        last = new Fetch(begunNanos, System.nanoTime(), failure);
     }
 
     private void take(JWKSet fetched, boolean isNews) {

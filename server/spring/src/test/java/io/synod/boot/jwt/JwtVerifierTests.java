@@ -116,6 +116,7 @@ class JwtVerifierTests {
             assertRefused(verifier, signed(first, claims("sub", null)), 401, "exp and sub");
             assertRefused(verifier, signed(first, claims("nbf", START + 61)), 401, "before use time");
             assertRefused(verifier, signed(first, claims("roles", null)), 403, "no such claim");
+            assertRefused(verifier, signed(first, claims("roles", "synod:reader")), 403, "synod:all");
         }
     }
 
@@ -185,10 +186,24 @@ class JwtVerifierTests {
     }
 
     @Test
+    void aTokenOfANewKeyWaitsForTheEndOfThePause() throws JOSEException {
+        String old = signed(first, claims());
+        String young = signed(second, claims());
+        try (JwtVerifier verifier = verifier(new Timing(NEVER, Duration.ofMillis(500), SOON, SOON))) {
+            accepted(verifier, old);
+            publish(second);
+            accepted(verifier, young);
+            assertRefused(verifier, old, 401, "no present key");
+            assertRefused(verifier, signed(key("unknown"), claims()), 401, "no present key");
+        }
+    }
+
+    @Test
     void unknownKeysCauseOneFetchInEachPause() throws JOSEException {
         try (JwtVerifier verifier = verifier(new Timing(NEVER, NEVER, SOON, SOON))) {
+            accepted(verifier, signed(first, claims()));
             for (int i = 0; i < 5; i++) {
-                assertRefused(verifier, signed(key("unknown-" + i), claims()), 401, "no present key");
+                assertRefused(verifier, signed(key("unknown-" + i), claims()), 503, "have not arrived");
             }
             assertThat(fetches).hasValue(1);
         }
@@ -272,7 +287,7 @@ class JwtVerifierTests {
     private Payload claims(String name, @Nullable Object value) {
         Map<String, @Nullable Object> claims = new HashMap<>();
         claims.putAll(Map.of("iss", settings.issuer(), "aud", "synod", "sub", "ada", "exp", START + 300,
-                "roles", "synod:reader"));
+                "roles", "synod:reader synod:all"));
         claims.put(name, value);
         return new Payload(claims);
     }

@@ -183,7 +183,7 @@ class ExpiringTokensIT {
 
     @Test
     void theAuditLogNamesTheSubjectOnOneLineAndNeverTheToken() {
-        String token = provider.token("auth0|7\nrole=none", LONG, "synod:operator");
+        String token = provider.token("auth0|7\nrole=none", LONG, "synod:operator", "synod:all");
         replicas.guarded().send(request("replica-0", "/actuator/loggers/unused", token)
                 .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString("{}")).build())
                 .requireStatus(204);
@@ -191,6 +191,8 @@ class ExpiringTokensIT {
                 () -> cluster.log("replica-0").contains("event=call who=jwt:auth0|7?role=none role=operator"));
         assertThat(cluster.log("replica-0")).doesNotContain(token);
         position("replica-0", provider.token("stranger", LONG, "operator")).requireStatus(403);
+        assertThat(position("replica-0", provider.token("bare", LONG, "synod:operator")).requireStatus(403).text())
+                .contains("synod:all");
     }
 
     private static Path tokenFile() {
