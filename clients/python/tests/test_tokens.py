@@ -76,6 +76,31 @@ def test_a_supplier_may_fail_once_and_may_be_late_with_the_new_token(url: str) -
         log.append(1)
 
 
+def test_a_new_websocket_takes_the_last_token_while_the_supplier_fails_until_a_host_refuses_it(
+    url: str, issuer: Issuer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("synod._tokens._FRESH_SECONDS", 0)
+    monkeypatch.setattr("synod._cluster._RENEWAL_PAUSES_SECONDS", (0, 0))
+    with synod.connect(url, tokens=["secret-1"].pop) as log:
+        log.append(1)
+        issuer.expire()
+        with pytest.raises(synod.SynodError, match="has raised IndexError"):
+            log.append(2)
+
+
+def test_a_host_that_refuses_every_token_is_passed_over(url: str, hosts: list[MockHost], issuer: Issuer) -> None:
+    hosts[0].token = "outdated"
+    with synod.connect(url, tokens=issuer.token) as log:
+        log.stream().read()
+    assert issuer.asked <= 2
+
+
+def test_another_host_is_asked_if_one_finds_the_role_too_small(url: str, hosts: list[MockHost]) -> None:
+    hosts[0].granted_stream = "other"
+    with synod.connect(url.replace("//", "//secret-1@")) as log:
+        log.append(1, streams="own", key="k")
+
+
 @pytest.mark.parametrize("is_fixed", [True, False])
 def test_a_withdrawn_token_leaves_the_append_in_flight_unknown_and_refuses_later_calls(
     url: str, stored: MockLog, issuer: Issuer, is_fixed: bool
@@ -136,14 +161,14 @@ def test_connect_refuses_what_is_no_supplier_and_a_second_token(url: str) -> Non
 
 
 @pytest.mark.parametrize("key", [None, "k"])
-def test_an_append_beyond_the_prefixes_is_not_repeated_and_does_not_fail_its_neighbours(
+def test_an_append_beyond_the_prefixes_is_refused_and_does_not_fail_its_neighbours(
     url: str, hosts: list[MockHost], stored: MockLog, issuer: Issuer, key: str | None
 ) -> None:
     async def main() -> None:
         async with synod.aio.connect(url, tokens=issuer.token) as log:
             with pytest.raises(synod.AuthError):
                 await log.append(0, streams="other", key=key)
-            assert sum(host.refusals for host in hosts) == 1
+            assert sum(host.refusals for host in hosts) == (1 if key is None else len(hosts))
             appends = [log.append(value, streams="other" if value == 2 else "own") for value in range(5)]
             assert isinstance((await asyncio.gather(*appends, return_exceptions=True))[2], synod.AuthError)
 

@@ -44,17 +44,23 @@ export class Cluster {
 
   /** Makes a call at whichever host serves it, and again with a new token if a supplied token is refused. */
   call<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
-    const once = () => this.#callHosts(door, limits, attempt);
-    return this.tokens.isSupplied ? this.#withRenewals(limits, once) : once();
+    return this.tokens.isSupplied ? this.#withRenewals(door, limits, attempt) : this.#callHosts(door, limits, attempt);
   }
 
-  async #withRenewals<R>({ signal, deadline }: Limits, once: () => Promise<R>): Promise<R> {
+  async #withRenewals<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
+    const { signal, deadline } = limits;
     const signals = [signal, this.closed];
+    let next: string | undefined;
+    const noting: Attempt<R> = (origin, abort) => attempt(origin, abort).catch((error: unknown) => {
+      // The fault may be the host's, whose clock or tokens may differ from those of the others.
+      if (error instanceof TokenError) next = this.origins[(this.origins.indexOf(origin) + 1) % this.origins.length];
+      throw error;
+    });
     for (let renewals = 0, triedAt = -Infinity; ; renewals++) {
       try {
         await unlessAborted(signals, () => this.tokens.renew(triedAt));
         triedAt = performance.now();
-        return await once();
+        return await this.#callHosts(door, limits, noting, next);
       } catch (error) {
         const millis = RENEWAL_PAUSES_MILLIS[renewals] ?? Infinity;
         if (!(error instanceof TokenError) || performance.now() + millis >= deadline) throw error;
@@ -63,8 +69,8 @@ export class Cluster {
     }
   }
 
-  async #callHosts<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
-    const first = Math.max(0, this.origins.indexOf(this.#preferred.get(door) ?? ''));
+  async #callHosts<R>(door: Door, limits: Limits, attempt: Attempt<R>, start = this.#preferred.get(door)): Promise<R> {
+    const first = Math.max(0, this.origins.indexOf(start ?? ''));
     const order = [...this.origins.slice(first), ...this.origins.slice(0, first)];
     const failover = new Failover(order, door === 'read' ? 'a learner' : 'a client-service', attempt, limits);
     const { result, origin, passed } = await failover.run(this.closed);

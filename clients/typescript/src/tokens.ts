@@ -5,7 +5,7 @@ import { TokenError } from './problems.js';
 export type TokenSupplier = () => string | PromiseLike<string>;
 
 const SUPPLY_MILLIS_MAX = 10_000;
-/** New connections share a token of this age, so that an outage of the hosts does not flood the token's provider. */
+/** New connections share an answer of this age, so that an outage of the hosts does not flood the token's provider. */
 const FRESH_MILLIS = 1000;
 
 /** The token that requests carry. It is fixed, or comes from a supplier, whose answer all waiting calls share. */
@@ -14,6 +14,7 @@ export class Tokens {
   readonly #supplyMillis: number;
   #token: string | undefined;
   #suppliedAt = -Infinity;
+  #askedAt = -Infinity;
   #pending: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -45,9 +46,12 @@ export class Tokens {
     await (this.#pending ??= this.#ask(this.#supplier));
   }
 
-  /** A WebSocket ends with its token, so it begins with a new one. */
-  renewForSocket(): Promise<void> {
-    return this.renew(performance.now() - FRESH_MILLIS);
+  /**
+   * A WebSocket ends with its token, so it begins with a new one. If the supplier fails, the last token may still be
+   * valid. If a host refuses that token, the call asks the supplier again, and reports its failure.
+   */
+  async renewForSocket(): Promise<void> {
+    if (performance.now() - this.#askedAt >= FRESH_MILLIS) await this.renew(Infinity).catch(() => undefined);
   }
 
   close(): void {
@@ -65,6 +69,7 @@ export class Tokens {
       this.#suppliedAt = performance.now();
     } finally {
       clearTimeout(this.#timer);
+      this.#askedAt = performance.now();
       this.#pending = undefined;
     }
   }

@@ -19,8 +19,8 @@ async function guarded(t: TestContext) {
   };
   /** The next append is written, but its token expires before its outcome is sent. */
   const expireInFlight = () => {
-    cluster.a.onAppend = (write) => {
-      cluster.a.onAppend = (next) => next();
+    cluster.a.onAppend = cluster.b.onAppend = (write) => {
+      cluster.a.onAppend = cluster.b.onAppend = (next) => next();
       write();
       expire();
       return undefined;
@@ -63,6 +63,27 @@ void describe('tokens', { concurrency: true }, () => {
     const { open } = await guarded(t);
     const answers = [() => 'secret-0', () => assert.fail(), () => 'secret-1'];
     await open({ tokens: () => answers.shift()?.() ?? '' });
+  });
+
+  test('a new WebSocket takes the last token while the supplier fails, until a host refuses it', async (t) => {
+    const { open, expire } = await guarded(t);
+    let asked = 0;
+    const log = await open({ tokens: () => asked++ === 0 ? 'secret-1' : assert.fail() });
+    const staleAt = performance.now() + 1000;
+    await until(() => performance.now() > staleAt);
+    await log.append(1);
+    assert.equal(asked, 2);
+    expire();
+    await assert.rejects(log.append(2), /the supplier of tokens has thrown/);
+  });
+
+  test('a host that refuses every token is passed over', async (t) => {
+    const { mock, a, open, tokens } = await guarded(t);
+    a.replaceToken('outdated');
+    const log = await open({ tokens });
+    await log.append(1);
+    await log.append(2, { key: 'k' });
+    assert.deepEqual(mock.values, [1, 2]);
   });
 
   test('a withdrawn token leaves the append in flight unknown, and refuses later calls', async (t) => {

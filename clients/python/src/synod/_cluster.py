@@ -17,7 +17,6 @@ from websockets.exceptions import InvalidStatus, WebSocketException
 
 from ._address import Address
 from ._errors import (
-    FORBIDDEN,
     AuthError,
     HostError,
     LogGoneError,
@@ -112,8 +111,10 @@ class Cluster:
 
     async def open(self, host: str, path: str) -> ClientConnection:
         if not self._tokens.is_fresh():
-            # A WebSocket ends with its token, so it begins with a new one.
-            await self._renew(self._tokens.number, lambda: self.is_closed)
+            # A WebSocket ends with its token, so it begins with a new one. If the supplier fails, the last token may
+            # still be valid. If a host refuses that token, `ask` asks the supplier again, and reports its failure.
+            with suppress(AuthError):
+                await self._renew(self._tokens.number, lambda: self.is_closed)
         try:
             return await connect(
                 f"ws{'s' if self._tls else ''}://{host}{path}",
@@ -168,6 +169,9 @@ class Cluster:
                 host, result = await race.run(role, deadline, has_ended, will_renew=pause < math.inf)
                 break
             except AuthError as error:
+                if race.refuser is not None:
+                    # The fault may be the host's, whose clock or tokens may differ from those of the others.
+                    self.demote(role, race.refuser)
                 if not wants_new_token(error) or monotonic() + pause >= deadline:
                     raise
             finally:
@@ -196,6 +200,8 @@ class _Race(Generic[R]):
 
     def __init__(self, hosts: list[str], attempt: Callable[[str], Awaitable[R]], hedge_seconds: float) -> None:
         self.hosts = list(hosts)
+        self.refuser: str | None = None
+        """The host that has ended the race by refusing the token."""
         self._attempt = attempt
         self._hedge_seconds = hedge_seconds
         self._tasks: dict[asyncio.Task[R], str] = {}
@@ -221,7 +227,8 @@ class _Race(Generic[R]):
                 except HostError:
                     pass
                 except (AuthError, LogGoneError, OtherLogError) as error:
-                    if error.problem == FORBIDDEN or (will_renew and wants_new_token(error)):
+                    if will_renew and wants_new_token(error):
+                        self.refuser = host
                         raise
                     # Hosts may differ in their tokens, in what they retain, and for a while in their log.
                     objection = objection or error

@@ -16,7 +16,7 @@ Supplier: TypeAlias = Callable[[], str | Awaitable[str]]
 
 _SUPPLY_SECONDS_MAX = 10.0
 _FRESH_SECONDS = 1.0
-"""New connections share a token of this age, so that an outage of the hosts does not flood the token's provider."""
+"""New connections share an answer of this age, so that an outage of the hosts does not flood the token's provider."""
 
 
 class Tokens:
@@ -32,7 +32,7 @@ class Tokens:
         # The supplier gets less time than a call, so that its silence is not blamed on the hosts.
         self._supply_seconds = min(_SUPPLY_SECONDS_MAX, timeout / 2)
         self._token = fixed
-        self._supplied_at = -math.inf
+        self._asked_at = -math.inf
         self.number = 0
         """How many tokens the supplier has given."""
         self.pending: asyncio.Task[AuthError | None] | None = None
@@ -42,7 +42,7 @@ class Tokens:
         return {} if self._token is None else {"Authorization": f"Bearer {self._token}"}
 
     def is_fresh(self) -> bool:
-        return monotonic() - self._supplied_at < _FRESH_SECONDS
+        return monotonic() - self._asked_at < _FRESH_SECONDS
 
     def renew(self, refused: int) -> asyncio.Task[AuthError | None] | None:
         """Returns the task that gets a later token than the one of that number, or `None` if no task is needed."""
@@ -67,6 +67,8 @@ class Tokens:
                 f"the supplier of tokens has raised {type(error).__name__};"
                 " its message is left out, since it may quote a secret"
             )
+        finally:
+            self._asked_at = monotonic()
         if not isinstance(given, str):
             return token_error(f"the supplier of tokens must return a str, not {type(given).__name__}")
         token = given.removeprefix("\ufeff").strip()
@@ -74,7 +76,7 @@ class Tokens:
             return token_error(
                 "the supplier of tokens must return printable ASCII without blanks, and without 'Bearer'"
             )
-        self._token, self._supplied_at = token, monotonic()
+        self._token = token
         self.number += 1
         return None
 
