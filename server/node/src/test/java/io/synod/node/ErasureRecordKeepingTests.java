@@ -88,6 +88,8 @@ class ErasureRecordKeepingTests {
             ErasureList second = reports.list(first.next(), 1, first.logId());
             assertThat(List.of(first.more(), second.more())).containsExactly(true, false);
             assertThat(second.erasures()).map(ErasureList.Item::stream).containsExactly("user-18");
+            assertThat(reports.list(0, 1, null, "user-18"::equals)).isEqualTo(second);
+            assertThat(reports.list(0, 1, null, _ -> false).next()).isGreaterThanOrEqualTo(second.next());
 
             cluster.stop(FIRST);
             Path file = directory.resolve(FIRST + "/learner/store/erasures");

@@ -169,11 +169,9 @@ public final class ErasureApi {
 
     private static void list(ErasureReports reports, Request request) throws IOException {
         request.requireOnlyDeclared();
-        ErasureList all = reports.list(request.number("after"), request.integer("limit"), request.find("log"));
         Rights rights = request.rights();
-        request.json(new ErasureList(all.logId(),
-                all.erasures().stream().filter(one -> rights.mayRead(Kind.STREAM, one.stream())).toList(), all.next(),
-                all.more(), all.complete(), all.gaps(), all.inherited(), all.stale()));
+        request.json(reports.list(request.number("after"), request.integer("limit"), request.find("log"),
+                stream -> rights.mayRead(Kind.STREAM, stream)));
     }
 
     private static void preview(ErasureReports reports, Request request) throws IOException {

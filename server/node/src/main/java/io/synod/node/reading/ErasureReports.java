@@ -17,10 +17,12 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,11 @@ public final class ErasureReports {
      * @param logId names the log that {@code after} is of; null for this one
      */
     public ErasureList list(long after, @Nullable Integer limit, @Nullable String logId) {
+        return list(after, limit, logId, stream -> true);
+    }
+
+    /** Lists only the erasures of some streams. Others do not count for the limit, so no page shows where they are. */
+    public ErasureList list(long after, @Nullable Integer limit, @Nullable String logId, Predicate<String> isShown) {
         if (after < 0 || after >= ProtocolLimits.INSTANCE_MAX) {
             throw ReadParameters.wrong("after", Long.toString(after), "0 or an instance");
         }
@@ -61,17 +68,28 @@ public final class ErasureReports {
         }
         StreamErasures.requireLogId("log", logId);
         ReadProblems.requireSameLog(log, logId, LogPosition.atStartOf(after + 1));
-        KeptErasures.Page page = record.page(after, limit == null ? LISTED_MAX : limit);
-        List<ErasureList.Item> items = page.spans().stream().flatMap(span -> span.erasures().stream()
+        int wanted = limit == null ? LISTED_MAX : limit;
+        List<ErasureList.Item> items = new ArrayList<>();
+        List<ErasureList.Gap> gaps = new ArrayList<>();
+        long through = after;
+        KeptErasures.Page page;
+        do {
+            page = record.page(through, wanted - items.size());
+            itemsOf(page).stream().filter(item -> isShown.test(item.stream())).forEach(items::add);
+            page.gaps().forEach(gap -> gaps.add(new ErasureList.Gap(gap.after() + 1, gap.through())));
+            through = page.through();
+        } while (items.size() < wanted && through < page.last());
+        String stopped = log.stopped();
+        return new ErasureList(log.logId().toString(), items, through, through < page.last(), gaps.isEmpty(), gaps,
+                page.inherited(), stopped == null ? log.paused() : stopped);
+    }
+
+    private static List<ErasureList.Item> itemsOf(KeptErasures.Page page) {
+        return page.spans().stream().flatMap(span -> span.erasures().stream()
                 .map(erasure -> new ErasureList.Item(span.instance(), erasure.stream().utf8(),
                         shown(erasure.before()),
                         span.timeMillis() == 0 ? null : Instant.ofEpochMilli(span.timeMillis()).toString())))
                 .toList();
-        String stopped = log.stopped();
-        return new ErasureList(log.logId().toString(), items, page.through(), page.through() < page.last(),
-                page.gaps().isEmpty(),
-                page.gaps().stream().map(gap -> new ErasureList.Gap(gap.after() + 1, gap.through())).toList(),
-                page.inherited(), stopped == null ? log.paused() : stopped);
     }
 
     /** Clients erase a whole instance by naming an index that no instance has. */
