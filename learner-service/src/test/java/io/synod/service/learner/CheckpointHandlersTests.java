@@ -1,6 +1,7 @@
 package io.synod.service.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.containsString;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
@@ -10,11 +11,16 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.cluster.key.Grant;
+import io.synod.cluster.key.HttpRole;
 import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
+import io.synod.node.access.Caller;
+import io.synod.node.access.TokenWatch;
 import io.synod.node.api.CheckpointApi;
 import io.synod.node.api.CheckpointHandlers;
 import io.synod.node.http.Binding;
+import io.synod.node.http.Guard;
 import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
@@ -28,6 +34,9 @@ import io.synod.protocol.entry.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +54,7 @@ class CheckpointHandlersTests {
 
     private long room = Long.MAX_VALUE;
     private CheckpointStore checkpoints;
+    private CheckpointHandlers handlers;
     private MockMvc mvc;
 
     @BeforeEach
@@ -61,11 +71,16 @@ class CheckpointHandlersTests {
             batch.open(new LogEntry.OpenSession(3, instance, 100));
             log.append(new Delivered(instance, batch.take(), List.of()));
         }
-        CheckpointHandlers handlers =
-                new CheckpointHandlers(new CheckpointCalls(log, store, new Checkpoints(checkpoints)));
+        handlers = new CheckpointHandlers(new CheckpointCalls(log, store, new Checkpoints(checkpoints)));
         mvc = MockService.of(new Binding(CheckpointApi.LIST, handlers::list),
                 new Binding(CheckpointApi.LATEST, handlers::latest), new Binding(CheckpointApi.FETCH, handlers::fetch),
                 new Binding(CheckpointApi.STORE, handlers::store));
+    }
+
+    private MockMvc guarded(BooleanSupplier validity) {
+        Caller caller = new Caller("ops", HttpRole.OPERATOR, Grant.ALL, validity);
+        return MockService.of(Guard.ofService(null, _ -> caller, List.of(), List.of()),
+                new Binding(CheckpointApi.FETCH, handlers::fetch), new Binding(CheckpointApi.STORE, handlers::store));
     }
 
     private ResultActions store(long instance, String application) throws Exception {
@@ -82,6 +97,27 @@ class CheckpointHandlersTests {
                 .andExpect(content().string("seven"));
         store(LAST + 1, "ten").andExpect(status().isConflict())
                 .andExpect(jsonPath("$.type").value("urn:synod:problem:not-delivered"));
+    }
+
+    @Test
+    void anUploadWhoseTokenEndsAfterItsLastByteStoresNothing() throws Exception {
+        store(5, "five");
+        AtomicReference<BooleanSupplier> hasEnded = new AtomicReference<>(() -> false);
+        guarded(() -> !hasEnded.get().getAsBoolean()).perform(put("/api/checkpoints/5")
+                .header("Authorization", "Bearer t").content(new byte[1 << 20]).with(request -> {
+                    hasEnded.set(request.getInputStream()::isFinished);
+                    return request;
+                })).andExpect(status().isUnauthorized()).andExpect(header().exists("WWW-Authenticate"));
+        mvc.perform(get("/api/checkpoints/5")).andExpect(content().string("five"));
+    }
+
+    @Test
+    void aDownloadBreaksOffWhenItsTokenEnds() throws Exception {
+        store(5, "x".repeat(4 << 20));
+        AtomicInteger looks = new AtomicInteger();
+        MockMvc ending = guarded(() -> looks.incrementAndGet() <= 3);
+        assertThatThrownBy(() -> ending.perform(get("/api/checkpoints/5").header("Authorization", "Bearer t")))
+                .hasRootCauseMessage(TokenWatch.REASON);
     }
 
     @Test

@@ -63,7 +63,7 @@ public final class CheckpointHandlers {
         exchange.setHeader(CheckpointCalls.LOG_HEADER, checkpoint.logId().toString());
         OutputStream body = request.begin(HttpURLConnection.HTTP_OK, Call.BYTES, checkpoint.bytes());
         if (!request.isHead()) {
-            calls.writeTo(checkpoint, body);
+            calls.writeTo(checkpoint, TokenBoundBodies.download(request, body));
         }
     }
 
@@ -74,7 +74,7 @@ public final class CheckpointHandlers {
         CheckpointCalls.Stored stored =
                 calls.put(request.text("name"), instance, request.find(CheckpointCalls.LOG_HEADER), replaced -> {
                     requirePreconditions(request, replaced);
-                    return request.body();
+                    return TokenBoundBodies.upload(request);
                 });
         request.exchange().setHeader("ETag", CheckpointCalls.tag(stored.checkpoint()));
         request.json(stored.isNew() ? HttpURLConnection.HTTP_CREATED : HttpURLConnection.HTTP_OK,
