@@ -43,7 +43,7 @@ public final class ServiceCalls {
     public static final String CA_FILE = "SYNOD_CA_FILE";
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
-    private static final int TOKEN_BYTES_MAX = 4_096;
+    private static final int TOKEN_BYTES_MAX = 16 << 10;
     private static final String ACCEPTED = "application/json, application/problem+json";
 
     /**

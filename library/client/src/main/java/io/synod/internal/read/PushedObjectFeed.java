@@ -6,7 +6,6 @@ import io.synod.protocol.LogId;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** A feed whose subscription tells when a frame has come, so that a copy at rest needs no thread. */
 public final class PushedObjectFeed extends ObjectFeed {

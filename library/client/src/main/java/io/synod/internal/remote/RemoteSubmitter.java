@@ -162,7 +162,11 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     }
 
     private void send(Claimed to, long nowNanos) {
-        while (to.channel.hasRoom() && lane.nextEntries(nowNanos) instanceof Bytes entries) {
+        while (to.channel.hasRoom()) {
+            Bytes entries = lane.nextEntries(nowNanos);
+            if (entries == null) {
+                break;
+            }
             to.channel.post(entries.buffer());
         }
         if (lane.takeStall(nowNanos)) {

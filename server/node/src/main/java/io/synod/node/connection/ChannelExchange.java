@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A request and its answer in a channel, so that the table of calls and its guard serve connections too. */
@@ -122,7 +121,8 @@ public final class ChannelExchange implements Exchange {
 
     @Override
     public List<String> requestHeaders(String name) {
-        return Stream.ofNullable(requestHeader(name)).toList();
+        String value = requestHeader(name);
+        return value == null ? List.of() : List.of(value);
     }
 
     @Override

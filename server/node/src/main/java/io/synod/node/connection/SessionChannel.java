@@ -68,8 +68,8 @@ final class SessionChannel implements RelayedBlock.Gate {
                 ByteBuffer message = next();
                 budget.take(message.remaining());
                 takenBytes.addAndGet(message.remaining());
-                RelayedBlock block =
-                        RelayedBlock.read(Bytes.wrap(message.array(), 0, message.remaining()), valueBytesMax, this);
+                Bytes entries = Bytes.wrap(message.array(), message.arrayOffset(), message.remaining());
+                RelayedBlock block = RelayedBlock.read(entries, valueBytesMax, this);
                 if (block == null) {
                     throw new ProtocolException("a message has other entries than the values of one session");
                 }

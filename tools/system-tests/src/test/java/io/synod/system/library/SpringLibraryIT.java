@@ -50,6 +50,7 @@ class SpringLibraryIT {
     @TempDir
     private static Path directory;
 
+    @SuppressWarnings("NullAway.Init") // it is set before each invocation of the class
     private static ProcessCluster cluster;
 
     @Parameter

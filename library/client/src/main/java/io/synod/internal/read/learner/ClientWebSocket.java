@@ -279,7 +279,7 @@ public final class ClientWebSocket implements FrameSource {
             wide = Long.rotateLeft(wide, Byte.SIZE);
             frame.put((byte) (payload.get() ^ wide));
         }
-        out.write(frame.array(), 0, frame.position());
+        out.write(frame.array(), frame.arrayOffset(), frame.position());
     }
 
     /** Breaks the connection off without a word, which ends the waits of all threads. */

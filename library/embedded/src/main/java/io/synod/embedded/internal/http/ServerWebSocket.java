@@ -189,13 +189,13 @@ final class ServerWebSocket implements SubscriberSocket {
     private static void readPayload(DataInputStream in, ByteBuffer into, int length) throws IOException {
         byte[] mask = new byte[MASK_BYTES];
         byte[] bytes = into.array();
-        int from = into.position();
+        int from = into.arrayOffset() + into.position();
         in.readFully(mask);
         in.readFully(bytes, from, length);
         for (int i = 0; i < length; i++) {
             bytes[from + i] ^= mask[i % MASK_BYTES];
         }
-        into.position(from + length);
+        into.position(into.position() + length);
     }
 
     /** Judges the client's Close frame (RFC 6455, 5.5.1 and 7.4). The subscriber answers a sound one. */
