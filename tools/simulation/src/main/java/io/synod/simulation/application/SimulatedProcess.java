@@ -91,7 +91,7 @@ final class SimulatedProcess {
 
     /** @param log the only log that the value may reach; unknown for any log */
     void submit(byte[] value, LogId log, Consumer<ValueOutcome> told) {
-        host.calls(0).submit(List.of(Bytes.wrap(value)), null, log.isKnown() ? List.of(log) : List.of(),
+        host.calls().submit(List.of(Bytes.wrap(value)), null, log.isKnown() ? List.of(log) : List.of(),
                 (_, _, outcome) -> after(0, () -> told.accept(outcome)));
     }
 

@@ -1,6 +1,8 @@
 package io.synod.simulation.call;
 
+import io.synod.connection.RemoteLane;
 import io.synod.internal.read.ConsumerMachine;
+import io.synod.learner.relay.SessionReport;
 import io.synod.protocol.LogId;
 import io.synod.submission.ClientLane;
 import io.synod.submission.ConsumerPace;
@@ -17,6 +19,11 @@ public interface CallMachines {
     default SubmissionMachine submissions(ClientLane lane, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<List<StreamCalls>> learners, RandomGenerator random) {
         return new SubmissionMachine(lane, deadlineNanos, presentLog, learners, random);
+    }
+
+    /** Hands a learner's report to the lane of an application that is connected by URL. */
+    default void onReport(RemoteLane lane, SessionReport report, long nowNanos) {
+        lane.onReport(report, nowNanos);
     }
 
     default ConsumerMachine<Position> consumer(@Nullable Position stored, ConsumerPace pace, long nowNanos) {

@@ -3,6 +3,7 @@ package io.synod.simulation.call;
 import io.synod.client.ValueKey;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.EnvelopesNeeded;
+import io.synod.connection.RemoteLane;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +45,18 @@ public final class Calls {
     private final SubmissionMachine machine;
     private final LearnerRequests learners;
     private final SeededRandom random;
+    private final Supplier<LogId> presentLog;
+    private final Runnable afterCalls;
     private final ArrayDeque<LongConsumer> arrivals = new ArrayDeque<>();
     /** How many values without keys were submitted, and how many of them up to the last decided one. */
     private long withoutKey;
     private long decidedThrough;
 
-    Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerRequests learners, SeededRandom random) {
+    /** @param afterCalls runs when the machine has taken the calls of a round */
+    Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerRequests learners, SeededRandom random,
+            Supplier<LogId> presentLog, Runnable afterCalls) {
+        this.presentLog = presentLog;
+        this.afterCalls = afterCalls;
         this.random = random;
         this.host = host;
         this.lane = lane;
@@ -118,7 +126,7 @@ public final class Calls {
 
     private void clear(@Nullable EncodedAppend append, Consumer<LogId> cleared,
             Consumer<AppendOutcome.Impossible> failed) {
-        LogId covered = machine.clearance().logFor(append, host.presentLog(), host.nowNanos());
+        LogId covered = machine.clearance().logFor(append, presentLog.get(), host.nowNanos());
         if (covered != null) {
             cleared.accept(covered);
         } else {
@@ -140,6 +148,13 @@ public final class Calls {
             arrivals.remove().accept(nowNanos);
         }
         machine.flush(nowNanos);
+        runEffects();
+        afterCalls.run();
+    }
+
+    void outcome(RemoteLane.Outcome told) {
+        lane.outcome(told);
+        machine.onOutcome(told.firstSerial(), told.count(), told.outcome(), host.nowNanos());
         runEffects();
     }
 

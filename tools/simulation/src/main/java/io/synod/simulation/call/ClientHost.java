@@ -15,6 +15,7 @@ import io.synod.submission.ClientLane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The host of a client as its applications see it, through all its lives. */
@@ -24,9 +25,10 @@ public final class ClientHost {
      * What all clients' hosts of a run share.
      *
      * @param deadlineNanos for how long the conditions of a refused append are brought up to date
+     * @param connections null unless applications write by URL
      */
     public record Shared(EventQueue events, History history, LogMirror log, LearnerRequests learners,
-            CallMachines machines, long deadlineNanos) {}
+            CallMachines machines, long deadlineNanos, UrlConnection.@Nullable Shared connections) {}
 
     private final Host host;
     private final Shared shared;
@@ -34,6 +36,7 @@ public final class ClientHost {
     private final List<Application> applications = new ArrayList<>();
     private final List<Calls> lanes = new ArrayList<>();
     private @Nullable Client client;
+    private @Nullable UrlConnection connection;
     /** How often the host has gone down. */
     private int ends;
 
@@ -63,6 +66,16 @@ public final class ClientHost {
     /** The client of the present life; the host must be up or starting. */
     public Client client() {
         return Objects.requireNonNull(client, "the host is down");
+    }
+
+    /** Whether the host has a connection by URL beside its client. */
+    public boolean writesByUrl() {
+        return shared.connections != null;
+    }
+
+    /** The way by which the library writes in the present life: by URL, or else through the client's first lane. */
+    public Calls calls() {
+        return connection == null ? lanes.getFirst() : connection.calls();
     }
 
     /** The way to a lane of the present life's client. Production uses only lane 0. */
@@ -99,13 +112,21 @@ public final class ClientHost {
     public void started(Client started) {
         client = started;
         for (int number = 0; number < started.lanes(); number++) {
-            WatchedLane lane = new WatchedLane(ClientLane.of(started, number), host.id(), shared.log);
-            lanes.add(new Calls(this, lane,
-                    shared.machines.submissions(lane, shared.deadlineNanos, this::presentLog,
-                            () -> learners().stream().map(shared.learners::named).toList(), random),
-                    shared.learners, random));
+            lanes.add(callsOf(ClientLane.of(started, number), this::presentLog, () -> {}));
+        }
+        if (shared.connections != null) {
+            connection = new UrlConnection(this, shared, shared.connections, random.fork("connection " + ends));
         }
         applications.forEach(Application::started);
+    }
+
+    /** Puts a submission machine and the checks of outcomes on a lane. */
+    Calls callsOf(ClientLane lane, Supplier<LogId> presentLog, Runnable afterCalls) {
+        WatchedLane watched = new WatchedLane(lane, host.id(), shared.log);
+        return new Calls(this, watched,
+                shared.machines.submissions(watched, shared.deadlineNanos, presentLog,
+                        () -> learners().stream().map(shared.learners::named).toList(), random),
+                shared.learners, random, presentLog, afterCalls);
     }
 
     /** The host has crashed or stopped. */
@@ -113,6 +134,10 @@ public final class ClientHost {
         ends++;
         client = null;
         lanes.clear();
+        if (connection != null) {
+            connection.endClaim();
+            connection = null;
+        }
         applications.forEach(Application::down);
     }
 

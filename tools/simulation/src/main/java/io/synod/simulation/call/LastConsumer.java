@@ -93,7 +93,7 @@ public final class LastConsumer {
         String id = writes.newId();
         String stream = consumer.inputs().streams().getFirst().replace("*", "");
         AtomicAppend.Value value = new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Payload.of(id, 0));
-        writes.append(host.calls(0), "the last writer at " + host.host(),
+        writes.append(host.calls(), "the last writer at " + host.host(),
                 new Writes.Append(AtomicAppend.of(false, List.of(value), List.of(), List.of()), null, LogId.UNKNOWN,
                         new Write(List.of(Write.Value.of(id, stream)), List.of(), null, null)),
                 _ -> {});

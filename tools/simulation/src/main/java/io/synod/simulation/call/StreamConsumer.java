@@ -115,14 +115,14 @@ public final class StreamConsumer implements Application {
     private void run() {
         if (!closed) {
             isRunning = true;
-            host.calls(0).requireStreams(this::askPosition, this::runAgainAfter);
+            host.calls().requireStreams(this::askPosition, this::runAgainAfter);
         }
     }
 
     private void askPosition() {
         AtomicAppend question = AtomicAppend.of(false, List.of(),
                 List.of(new AtomicAppend.Move(consumer.name(), LogPosition.NOWHERE, LogPosition.NOWHERE)), List.of());
-        host.calls(0).check(LogId.UNKNOWN, question, answer -> {
+        host.calls().check(LogId.UNKNOWN, question, answer -> {
             if (answer instanceof LearnerAnswer.Found found) {
                 new Run(positionOf(found.findings().log(), found.findings().consumers().getFirst())).start();
             } else {
@@ -245,7 +245,7 @@ public final class StreamConsumer implements Application {
                     ? withResult(Objects.requireNonNull(result), moves, move.to().log())
                     : new Writes.Append(AtomicAppend.of(false, List.of(), moves, List.of()), null, move.to().log(),
                             null);
-            writes.append(host.calls(0), StreamConsumer.this.toString(), append, outcome -> {
+            writes.append(host.calls(), StreamConsumer.this.toString(), append, outcome -> {
                 lastOutcome = outcome;
                 if (move.withResult() && outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
                     resultsOfOneRun = Math.max(resultsOfOneRun, ++results);

@@ -5,6 +5,7 @@ import io.synod.client.output.Admission;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.EnvelopesNeeded;
 import io.synod.client.output.RefusalReason;
+import io.synod.connection.RemoteLane;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -18,6 +19,7 @@ import io.synod.simulation.reference.SubmittedValues;
 import io.synod.simulation.reference.SubmittedValues.Position;
 import io.synod.simulation.reference.SubmittedValues.Submission;
 import io.synod.submission.ClientLane;
+import io.synod.submission.outcome.ValueOutcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ final class WatchedLane implements ClientLane {
     private final int client;
     private final SubmittedValues submitted;
     private final SubmittedAppends appends;
+    private final Map<LogId, LogPosition> lastDecided = new HashMap<>();
     /** These three hold what has no outcome yet, by its serial. */
     private final TreeMap<Long, Submission> withoutKey = new TreeMap<>();
     private final Map<Long, Submission> withKey = new HashMap<>();
@@ -93,28 +96,40 @@ final class WatchedLane implements ClientLane {
     /** Takes an output of this lane. */
     void output(ClientOutput output) {
         switch (output) {
-            case ClientOutput.Decided decided -> {
-                for (int i = 0; i < decided.count(); i++) {
-                    int at = decided.firstIndex() < 0 ? Position.INDEX_UNKNOWN : decided.firstIndex() + i;
-                    settle(decided.firstSerial() + i,
-                            value -> submitted.decided(value, new Position(decided.instance(), at)),
-                            append -> appends.decided(append, new LogPosition(decided.instance(), at)));
-                }
-            }
-            case ClientOutput.Refused refused -> {
-                for (int i = 0; i < refused.count(); i++) {
-                    settle(refused.firstSerial() + i,
-                            refused.reason() == RefusalReason.KEY_OF_ANOTHER_VALUE ? submitted::refusedForItsKey
-                                    : submitted::refused,
-                            append -> appends.refused(append, refused.reason()));
-                }
-            }
-            case ClientOutput.Unknown unknown -> {
-                for (int i = 0; i < unknown.count(); i++) {
-                    settle(unknown.firstSerial() + i, _ -> {}, _ -> {});
-                }
-            }
+            case ClientOutput.Decided it ->
+                    settle(it.firstSerial(), it.count(), new ValueOutcome.Decided(it.log(), it.instance(), it.firstIndex()));
+            case ClientOutput.Refused it -> settle(it.firstSerial(), it.count(), new ValueOutcome.Refused(it.reason()));
+            case ClientOutput.Unknown it ->
+                    settle(it.firstSerial(), it.count(), new ValueOutcome.Unknown(it.session(), it.firstNumber()));
             case ClientOutput.SessionOpened _, ClientOutput.SessionLost _ -> {}
+        }
+    }
+
+    /** Takes an outcome of a lane that is connected by URL. Such a lane keeps its order from session to session. */
+    void outcome(RemoteLane.Outcome told) {
+        if (told.outcome() instanceof ValueOutcome.Decided decided && withoutKey.containsKey(told.firstSerial())) {
+            LogPosition at = new LogPosition(decided.instance(), decided.index());
+            LogPosition before = lastDecided.put(decided.log(), at);
+            if (before != null && before.compareTo(at) >= 0) {
+                throw RunFailure.safety("U4", "client %d has %s, but an earlier value at %s", client, told, before);
+            }
+        }
+        settle(told.firstSerial(), told.count(), told.outcome());
+    }
+
+    private void settle(long firstSerial, int count, ValueOutcome first) {
+        for (int i = 0; i < count; i++) {
+            switch (first.further(i)) {
+                case ValueOutcome.Decided(_, long instance, int index) -> {
+                    int at = index < 0 ? Position.INDEX_UNKNOWN : index;
+                    settle(firstSerial + i, value -> submitted.decided(value, new Position(instance, at)),
+                            append -> appends.decided(append, new LogPosition(instance, at)));
+                }
+                case ValueOutcome.Refused(RefusalReason reason, _) -> settle(firstSerial + i,
+                        reason == RefusalReason.KEY_OF_ANOTHER_VALUE ? submitted::refusedForItsKey : submitted::refused,
+                        append -> appends.refused(append, reason));
+                case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> settle(firstSerial + i, _ -> {}, _ -> {});
+            }
         }
     }
 

@@ -151,7 +151,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         this.acceptorStores =
                 new AcceptorStores(checker, faults, layout.acceptors(), options.members().spares(),
                         options.faults().forgetfulMax());
-        this.workload = new Workload(options, roles, this, events, random.fork("workload"), checks);
+        this.workload = new Workload(options, roles, this, events, random.fork("workload"), checks, faults, trace);
         for (NodeType type : NodeType.values()) {
             for (int id = 0; id < hostsOf(type); id++) {
                 addHost(type, id);

@@ -14,6 +14,7 @@ import io.synod.simulation.world.Trace;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class Hangs implements ClusterListener {
 
     /** The clients that have had a value decided since progress is awaited. */
     private final Set<Host> served = new HashSet<>();
+    private final Supplier<@Nullable String> connections;
     private boolean resting;
     /** When the wait for progress began; -1 before. */
     private long awaitedNanos = -1;
@@ -51,6 +53,7 @@ final class Hangs implements ClusterListener {
         this.cluster = cluster;
         this.counts = counts;
         this.trace = trace;
+        this.connections = cluster.workload().probeConnections();
     }
 
     @Override
@@ -155,6 +158,7 @@ final class Hangs implements ClusterListener {
                 return client + " has had no value decided";
             }
         }
-        return cluster.liveness().learnerBehind(Math.min(awaitedInstance, cluster.decided()));
+        String behind = cluster.liveness().learnerBehind(Math.min(awaitedInstance, cluster.decided()));
+        return behind == null ? connections.get() : behind;
     }
 }

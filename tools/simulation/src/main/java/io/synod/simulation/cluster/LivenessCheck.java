@@ -220,10 +220,10 @@ public final class LivenessCheck {
     }
 
     private @Nullable String openValues() {
-        // Only a learner knows the outcome of a value under a key; without one it comes at the deadline.
+        // Only a learner knows the outcome of a value under a key or by URL; without one it comes at the deadline.
         boolean learners = anyLearnerDelivers();
         for (int user = 0; user < users.size(); user++) {
-            int open = learners ? users.get(user).openCount() : users.get(user).openWithoutKey();
+            int open = learners ? users.get(user).openCount() : users.get(user).openWithoutLearner();
             if (open > 0) {
                 return "user " + user + " waits for " + open + " outcomes";
             }
@@ -231,7 +231,8 @@ public final class LivenessCheck {
         return null;
     }
 
-    private boolean anyLearnerDelivers() {
+    /** Whether some learner of the members answers, and can deliver the log. */
+    boolean anyLearnerDelivers() {
         for (int id : learners()) {
             if (!gone.test(id) && !checker.isStopped(id) && !isLost(id)) {
                 return true;

@@ -18,12 +18,16 @@ import io.synod.simulation.call.LogWitness;
 import io.synod.simulation.call.Reads;
 import io.synod.simulation.call.StreamConsumer;
 import io.synod.simulation.call.StreamReader;
+import io.synod.simulation.call.UrlConnection;
+import io.synod.simulation.call.UrlProbe;
 import io.synod.simulation.call.ValueMaker;
 import io.synod.simulation.call.Writes;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.fault.Outages;
+import io.synod.simulation.learner.SessionChannels;
 import io.synod.simulation.node.Roles;
+import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.user.User;
@@ -35,6 +39,7 @@ import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,20 +62,25 @@ public final class Workload implements ClusterListener {
     private final List<User> users = new ArrayList<>();
 
     /** @param cluster has its checker and its learners' stores, and may lack everything else yet */
-    Workload(Options options, Roles roles, Cluster cluster, EventQueue events, SeededRandom random, Checks checks) {
+    Workload(Options options, Roles roles, Cluster cluster, EventQueue events, SeededRandom random, Checks checks,
+            FaultCounters faults, Trace trace) {
         this.options = options;
         this.cluster = cluster;
         this.events = events;
         this.random = random;
         History history = cluster.history();
         LearnerRequests learners = new LearnerRequests(cluster.learnerStores().http());
+        SessionChannels channels = new SessionChannels(events, cluster.learnerStores().http(), random.fork("channels"));
+        UrlConnection.Shared connections = options.mix() != Mix.CONNECTIONS ? null
+                : new UrlConnection.Shared(channels, cluster.learnerStores().http(), cluster.checker(),
+                        options.cluster().valueBytesMax(), faults, trace);
         this.shared = new ClientHost.Shared(events, history, cluster.checker().log(), learners, roles,
-                options.load().deadlineNanos());
+                options.load().deadlineNanos(), connections);
         this.writes = new Writes(history, cluster.checker().log(), checks);
         this.values = new ValueMaker(writes, random.fork("values"));
         this.appends = new AppendMaker(options.load().streams(), random.fork("appends"), writes, cluster.checker());
         this.reads = new Reads(history, learners);
-        List.of(writes, reads, new LogWitness(history), this).forEach(cluster::listen);
+        List.of(writes, reads, new LogWitness(history), channels, this).forEach(cluster::listen);
     }
 
     /** Puts applications on the host of the next client. */
@@ -111,6 +121,15 @@ public final class Workload implements ClusterListener {
                 .map(consumer -> new LastConsumer(clients.get(own.between(0, clients.size() - 1)), consumer, shared,
                         reads, writes, cluster.checker(), own.fork(consumer.name())))
                 .toList();
+    }
+
+    /** Returns what says which connection by URL has yet to get a new value decided, although a learner works. */
+    public Supplier<@Nullable String> probeConnections() {
+        List<UrlProbe> probes = clients.stream().filter(ClientHost::writesByUrl)
+                .map(client -> new UrlProbe(client, writes, values)).toList();
+        return () -> probes.isEmpty() || !cluster.liveness().anyLearnerDelivers() ? null
+                : probes.stream().map(UrlProbe::obstacle).filter(Objects::nonNull)
+                        .reduce((one, other) -> one + "; " + other).orElse(null);
     }
 
     /** The users of the clients, by id. */

@@ -188,7 +188,11 @@ public final class LearnerHttp {
         return new Refusal(Reason.SILENT, "learner " + learner + " does not answer");
     }
 
-    private long latencyNanos() {
+    boolean connects(Host from, Host to) {
+        return connects.test(from, to);
+    }
+
+    long latencyNanos() {
         return options.latencyNanosMin() + random.exponential(options.latencyNanosMean())
                 + (random.chance(options.straggle()) ? random.between(0, STRAGGLE_NANOS_MAX) : 0);
     }

@@ -103,7 +103,8 @@ public record ClusterOptions(
             case LEFTOVERS -> 3;
             case CRASHES, DUELS -> 2;
             case REJOINS -> random.between(2, 3);
-            case BROAD, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, SNAPSHOTS, STORES, ERASURES, STREAMS, TIGHT ->
+            case BROAD, CONNECTIONS, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, SNAPSHOTS, STORES, ERASURES,
+                    STREAMS, TIGHT ->
                     random.pick(1, 2, 2, 3);
         };
         int learners = mix == Mix.FORMING ? 1

@@ -65,6 +65,12 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
                 mistakeShare, upgradeNanos > 0 ? formingLevel : Levels.OWN.highest(), formerMembers);
     }
 
+    /** Returns the same for a cluster that is formed at the newest level. */
+    MemberOptions atNewestLevel() {
+        return new MemberOptions(spares, spareLearners, changeNanosMean, distance, recoveryNanosMean, 0, mistakeShare,
+                Levels.OWN.highest(), formerMembers);
+    }
+
     /** An operation is in every run of its own mix, and in a share of the runs of those mixes that have everything. */
     private static boolean isDrawn(SeededRandom random, Mix mix, Mix own, double share) {
         return mix == own || mix == Mix.OPERATIONS

@@ -4,6 +4,8 @@ package io.synod.simulation.option;
 public enum Mix {
     /** Everything, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
     BROAD,
+    /** Runs of several other mixes at the newest protocol level, in which applications write by URL. */
+    CONNECTIONS,
     /** Small clusters with few instances whose nodes crash and restart often. */
     CRASHES,
     /**

@@ -36,6 +36,10 @@ public record Options(
     /** Draws all options from a seed. */
     public static Options draw(long seed, Mix mix) {
         SeededRandom random = new SeededRandom(seed).fork("options").fork(mix.name());
+        if (mix == Mix.CONNECTIONS) {
+            return draw(seed, random.pick(Mix.BROAD, Mix.ELECTIONS, Mix.ERASURES, Mix.ERASURES, Mix.OPERATIONS,
+                    Mix.RECOVERIES, Mix.SNAPSHOTS, Mix.STREAMS)).withConnections();
+        }
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
         long faultyNanos = (mix == Mix.BROAD || mix == Mix.RECOVERIES) && random.chance(0.03) ? 240 * SECOND
                 : (mix.hasErasures() ? random.between(10, 20) : random.between(25, 45)) * SECOND;
@@ -62,6 +66,11 @@ public record Options(
                 WorkloadOptions.draw(random.fork("load"), mix.isAboutStreams() ? mix : drawn, cluster),
                 mix.isAboutStreams() ? members.reachingNewestLevel() : members,
                 ApplicationOptions.draw(random.fork("applications"), mix));
+    }
+
+    private Options withConnections() {
+        return new Options(seed, Mix.CONNECTIONS, faultyNanos, cluster, network, disk, faults, learnerFaults, load,
+                members.atNewestLevel(), applications);
     }
 
     /** Returns the options as text for a reader. */

@@ -30,6 +30,9 @@ public final class User implements Application {
     /** A user who is told that the cluster has no streams submits plain values for this long. */
     private static final long WITHOUT_STREAMS_NANOS = 2_000_000_000L;
 
+    /** So many calls go by URL where the host has such a connection. The other calls contend with them. */
+    private static final double URL_SHARE = 0.8;
+
     private final ClientHost host;
     private final WorkloadOptions load;
     private final EventQueue events;
@@ -40,6 +43,7 @@ public final class User implements Application {
     private final String name;
     private int openWithoutKey;
     private int openWithKey;
+    private int openByUrl;
     private int asking;
     private long streamsFromNanos;
     private boolean isUp;
@@ -62,9 +66,9 @@ public final class User implements Application {
         return openWithoutKey + openWithKey + asking;
     }
 
-    /** How many of them are values without an idempotency key. */
-    public int openWithoutKey() {
-        return openWithoutKey;
+    /** How many of them are values without an idempotency key that go straight to a proposer. */
+    public int openWithoutLearner() {
+        return openWithoutKey - openByUrl;
     }
 
     /** Begins to submit; called once. */
@@ -87,6 +91,7 @@ public final class User implements Application {
         isUp = false;
         openWithoutKey = 0;
         openWithKey = 0;
+        openByUrl = 0;
         asking = 0;
     }
 
@@ -110,7 +115,7 @@ public final class User implements Application {
         }
         boolean usesStreams = load.streams() > 0 && asking < ASKING_MAX && events.nowNanos() >= streamsFromNanos;
         for (int callers = usesStreams ? random.pick(1, 1, 2, 4) : 1; callers > 0; callers--) {
-            Calls calls = someLane();
+            Calls calls = host.writesByUrl() && random.chance(URL_SHARE) ? host.calls() : someLane();
             if (usesStreams && random.chance(0.7) && openCount() < OPEN_MAX) {
                 append(calls);
             } else if (usesStreams && random.chance(0.3)) {
@@ -173,10 +178,15 @@ public final class User implements Application {
 
     private void submit(Calls calls, int count, IntSupplier lengths, boolean isLabeled) {
         if (count > 0) {
+            int byUrl = host.writesByUrl() && calls.equals(host.calls()) ? 1 : 0;
+            openByUrl += byUrl * count;
             openWithoutKey += count;
             writes.submit(calls, name,
                     Stream.generate(() -> values.next(lengths.getAsInt(), streams(isLabeled))).limit(count).toList(),
-                    _ -> openWithoutKey--);
+                    _ -> {
+                        openWithoutKey--;
+                        openByUrl -= byUrl;
+                    });
         }
     }
 

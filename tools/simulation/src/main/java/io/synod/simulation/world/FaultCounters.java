@@ -1,5 +1,8 @@
 package io.synod.simulation.world;
 
+import java.util.Map;
+import java.util.TreeMap;
+
 /** How often each fault was injected. Written by one thread, the run's. */
 public final class FaultCounters {
 
@@ -44,6 +47,8 @@ public final class FaultCounters {
     public long upgrades;
     public long mistakes;
     public final FormerLogCounters formerLogs = new FormerLogCounters();
+    /** How often each kind of thing has happened to connections by URL. */
+    public final Map<String, Long> connections = new TreeMap<>();
     public final ErasureCounters erasures = new ErasureCounters();
 
     /** All of them together. */
@@ -96,6 +101,7 @@ public final class FaultCounters {
         upgrades += other.upgrades;
         mistakes += other.mistakes;
         formerLogs.add(other.formerLogs);
+        other.connections.forEach((what, count) -> connections.merge(what, count, Long::sum));
         erasures.add(other.erasures);
     }
 
@@ -115,6 +121,7 @@ public final class FaultCounters {
                 + " survivors), "
                 + handOvers + " hand-overs, " + upgrades + " upgrades, " + mistakes + " mistakes of operators"
                 + (formerLogs.members == 0 ? "" : "; " + formerLogs)
+                + (connections.isEmpty() ? "" : "; connections: " + connections)
                 + (erasures.passes == 0 ? "" : "; " + erasures);
     }
 }
