@@ -11,7 +11,6 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
-import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Deterministic;
 import io.synod.role.Links;
 import io.synod.submission.ClientLane;
@@ -69,17 +68,11 @@ public final class RemoteLane implements ClientLane {
         }
 
         long bytes() {
-            long bytes = EntryWriter.VALUES_OVERHEAD_BYTES;
+            long bytes = EntryWriter.VALUES_OVERHEAD_BYTES + (key == null ? 0L : key.length());
             for (int i = 0; i < values.size(); i++) {
                 bytes += EntryWriter.VALUE_OVERHEAD_BYTES + values.get(i).length();
             }
             return bytes;
-        }
-
-        /** Such an append leaves no trace among the delivered values, even if it succeeds. */
-        boolean onlyMoves() {
-            AtomicAppend append = key == null ? null : AtomicAppend.read(values.getFirst());
-            return append != null && append.values().isEmpty();
         }
     }
 
@@ -333,7 +326,8 @@ public final class RemoteLane implements ClientLane {
     private void endSession(long next) {
         rejected.tailMap(next).forEach((number, refusal) -> settle(number, 1, refusal));
         numbered.tailMap(expiredEnd, true).descendingMap().forEach((number, run) -> {
-            if (number < next && run.onlyMoves()) {
+            // The turn of a value with a key may have left no trace, and a second turn would come after later values.
+            if (number < next && run.key != null) {
                 tell(run, unknown(number));
             } else {
                 waiting.addFirst(run);
@@ -379,7 +373,7 @@ public final class RemoteLane implements ClientLane {
      * doubles while no learner does better, since the line may only be slow.
      */
     public boolean takeStall(long nowNanos) {
-        boolean isOwed = state == State.CLAIMED || state == State.OPEN && !numbered.isEmpty();
+        boolean isOwed = state == State.CLAIMED || state == State.OPEN && !(numbered.isEmpty() && rejected.isEmpty());
         if (!isOwed || nowNanos - progressNanos < STALL_NANOS_MIN << Math.min(stalls, STALL_DOUBLINGS_MAX)) {
             return false;
         }

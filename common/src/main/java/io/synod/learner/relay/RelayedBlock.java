@@ -2,6 +2,7 @@ package io.synod.learner.relay;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
+import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.EntryWriter;
@@ -59,7 +60,7 @@ public final class RelayedBlock {
 
     /**
      * Reads and checks entries. Returns null unless they are values of one session with rising numbers, or the closing
-     * of that session.
+     * of that session, and fit into one submit.
      */
     public static @Nullable RelayedBlock read(Bytes received, int valueBytesMax, Gate gate) {
         RelayedBlock block = new RelayedBlock(received.length());
@@ -78,7 +79,9 @@ public final class RelayedBlock {
             }
         }
         block.entries = passed.take();
-        return reader.isMalformed() || block.session == null ? null : block;
+        // The gate's keys may be longer than the application's, and the loop cannot send more than one submit holds.
+        boolean isTooLong = block.entries.length() > ProtocolLimits.BATCH_BYTES_MAX;
+        return reader.isMalformed() || block.session == null || isTooLong ? null : block;
     }
 
     private boolean joins(SessionId named) {
@@ -88,6 +91,7 @@ public final class RelayedBlock {
 
     private boolean add(LogEntry.Values values, @Nullable Bytes key, int valueBytesMax, Gate gate, EntryWriter passed) {
         if (!joins(values.session()) || values.firstNumber() < end || !ValueBlocks.isWellFormed(values)
+                || values.endNumber() > ProtocolLimits.INSTANCE_MAX
                 || values.count() > SessionClaim.WINDOW - rejected.size()) {
             return false;
         }

@@ -1,0 +1,217 @@
+package io.synod.learner.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.connection.SessionMessages;
+import io.synod.learner.Batches;
+import io.synod.learner.LearnerHarness;
+import io.synod.learner.relay.SessionReport.Cause;
+import io.synod.learner.relay.SessionReport.Denied;
+import io.synod.learner.relay.SessionReport.Ended;
+import io.synod.learner.relay.SessionReport.Placed;
+import io.synod.learner.relay.SessionReport.Rejected;
+import io.synod.learner.relay.SessionReport.Unknown;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
+import io.synod.protocol.ProtocolLimits;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.message.Submit;
+import io.synod.protocol.message.SubmitRefused;
+import io.synod.role.MonotonicTime;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What the seeds of the simulation do not reach, since their applications follow the protocol. */
+class RelayTests {
+
+    private static final LogId LOG = LearnerHarness.LOG;
+    private static final Digest OTHER_SECRET = new Digest(3, 4);
+
+    private final RelayHarness host = new RelayHarness(Levels.RELAYING);
+    private final SessionId session = host.open(RelayHarness.SECRET);
+    private final long owner = host.lastClaim();
+
+    private Bytes values(long first, String... values) {
+        return Batches.batch().values(session, first, values).bytes();
+    }
+
+    @Test
+    void nothingIsRelayedBelowLevelFive() {
+        RelayHarness old = new RelayHarness(Levels.RELAYING - 1);
+
+        long claim = old.claim(new SessionClaim(OTHER_SECRET, LogId.UNKNOWN, null, 0, 0));
+
+        assertThat(old.takeEvents(claim)).singleElement().isInstanceOf(Denied.class).asString()
+                .contains("level 4", "synod upgrade");
+        assertThat(old.takeSubmits()).isEmpty();
+    }
+
+    @Test
+    void aWrongSecretNeitherShowsNorWritesNorDisturbsASession() {
+        host.submit(owner, values(1, "a"));
+        host.decideSubmits();
+
+        for (Digest wrong : new Digest[] {OTHER_SECRET, new SessionClaim(RelayHarness.SECRET, LOG, null, 0, 0).nonce()}) {
+            long stranger = host.claim(new SessionClaim(wrong, LOG, session, 1, 1));
+            host.submit(stranger, values(2, "forged"));
+
+            assertThat(host.takeEvents(stranger)).containsExactly(new Unknown(1, SessionClaim.WINDOW),
+                    new Ended(Long.MAX_VALUE));
+        }
+        assertThat(host.takeSubmits()).isEmpty();
+        assertThat(host.takeEvents(owner)).containsExactly(new Placed(1, 1, 2, 0));
+    }
+
+    @Test
+    void anEndedSessionShowsItsOutcomesOnlyForItsSecret() {
+        host.submit(owner, Batches.batch().values(session, 1, "a").close(session).bytes());
+        host.decideSubmits();
+
+        assertThat(host.takeEvents(host.claim(new SessionClaim(OTHER_SECRET, LOG, session, 1, 1))))
+                .containsExactly(new Unknown(1, SessionClaim.WINDOW), new Ended(Long.MAX_VALUE));
+        assertThat(host.takeEvents(host.claim(new SessionClaim(RelayHarness.SECRET, LOG, session, 1, 1))))
+                .containsExactly(new Placed(1, 1, 2, 0), new Ended(Long.MAX_VALUE));
+    }
+
+    @Test
+    void aClaimCannotCloseAnotherSession() {
+        var _ = host.open(OTHER_SECRET);
+
+        host.submit(host.lastClaim(), Batches.batch().close(session).bytes());
+
+        assertThat(host.takeEvents(host.lastClaim())).singleElement().isInstanceOf(Denied.class);
+        assertThat(host.takeSubmits()).isEmpty();
+    }
+
+    @Test
+    void aLeaderWithASmallerLimitEndsTheSessionAtTheLargestValue() {
+        host.submit(owner, values(1, "a", "the largest", "c"));
+        Submit refused = host.takeSubmits().getFirst();
+
+        host.learner.from(host.learner.settings.layout().proposer(0), 9,
+                new SubmitRefused(refused.attempt(), SubmitRefused.Reason.TOO_LARGE, 0)).round();
+        host.decideSubmits();
+
+        assertThat(host.takeEvents(owner)).containsExactly(new Rejected(2, Cause.TOO_LARGE, ""), new Ended(1));
+        assertThat(host.relay.nextDeadlineNanos()).isEqualTo(MonotonicTime.NO_DEADLINE);
+    }
+
+    @Test
+    void entriesThatOutgrowASubmitByTheKeysOfALimitedTokenAreNotRead() {
+        EntryWriter entries = new EntryWriter(ProtocolLimits.VALUE_BYTES_MAX);
+        for (int number = 1; number <= 1_024; number++) {
+            entries.keyedValue(session, number, Bytes.ofUtf8("k"), Bytes.wrap(new byte[16_350]));
+        }
+        Bytes message = entries.take();
+        RelayedBlock.Gate limited = new RelayedBlock.Gate() {
+            @Override
+            public @Nullable String whyDenied(Bytes value, boolean hasKey) {
+                return null;
+            }
+
+            @Override
+            public Bytes keyFor(Bytes key, Bytes value) {
+                return Bytes.ofUtf8("k".repeat(32));
+            }
+        };
+
+        assertThat(RelayedBlock.read(message, 1 << 20, RelayedBlock.Gate.OPEN)).isNotNull();
+        assertThat(RelayedBlock.read(message, 1 << 20, limited)).isNull();
+    }
+
+    @Test
+    void randomClaimsAndEntriesThrowNothingLeaveNothingAndSpareOtherSessions() throws ProtocolException {
+        Set<Class<?>> seen = new HashSet<>();
+        for (int seed = 0; seed < 300; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            RelayHarness fuzzed = new RelayHarness(Levels.RELAYING);
+            SessionId spared = fuzzed.open(RelayHarness.SECRET);
+            SessionId own = fuzzed.open(OTHER_SECRET);
+            for (int step = 0; step < 60; step++) {
+                act(fuzzed, random.nextInt(10) == 0 ? spared : own, random);
+            }
+            for (int round = 0; round < 3; round++) {
+                fuzzed.learner.now += 2_000 * LearnerHarness.MILLIS;
+                fuzzed.learner.round();
+                fuzzed.decideSubmits();
+            }
+            fuzzed.submit(1, Batches.batch().values(spared, 1, "a").bytes());
+            fuzzed.decideSubmits();
+
+            assertThat(fuzzed.takeEvents(1)).as("seed %d", seed)
+                    .containsExactly(new Placed(1, 1, fuzzed.learner.delivered(), 0));
+            assertThat(fuzzed.relay.nextDeadlineNanos()).as("seed %d", seed).isEqualTo(MonotonicTime.NO_DEADLINE);
+            for (RelayOutput.Reported told : fuzzed.learner.outputs(RelayOutput.Reported.class)) {
+                assertThat(SessionMessages.readReport(SessionMessages.write(told.report()))).isEqualTo(told.report());
+                told.report().events().forEach(event -> seen.add(event.getClass()));
+            }
+        }
+        assertThat(seen).containsExactlyInAnyOrder(SessionReport.Event.class.getPermittedSubclasses());
+    }
+
+    private static void act(RelayHarness at, SessionId named, SplittableRandom random) {
+        switch (random.nextInt(12)) {
+            case 0, 1, 2 -> claimAtRandom(at, named, random);
+            case 3, 4 -> at.decideSubmits();
+            case 5 -> at.relay.release(random.nextLong(2, at.lastClaim() + 2));
+            case 6 -> at.takeSubmits().forEach(submit -> at.learner.from(at.learner.settings.layout().proposer(0), 9,
+                    new SubmitRefused(submit.attempt(),
+                            SubmitRefused.Reason.values()[random.nextInt(SubmitRefused.Reason.values().length)], 0)));
+            default -> {
+                RelayedBlock block = RelayedBlock.read(entries(named, random), 10,
+                        (_, _) -> random.nextInt(40) == 0 ? "denied" : null);
+                if (block != null) {
+                    at.relay.submit(at.lastClaim(), block);
+                }
+            }
+        }
+        at.learner.now += random.nextInt(50) * LearnerHarness.MILLIS;
+        at.learner.round();
+    }
+
+    private static void claimAtRandom(RelayHarness at, SessionId named, SplittableRandom random) {
+        ByteBuffer claim = SessionMessages.write(
+                new SessionClaim(OTHER_SECRET, LOG, random.nextInt(8) == 0 ? null : named, number(random), number(random)));
+        try {
+            var _ = at.claim(SessionMessages.readClaim(ByteBuffer.wrap(garbled(claim.array(), random))));
+        } catch (ProtocolException _) {
+            // The host ends such a channel, and the relay gets nothing.
+        }
+    }
+
+    private static Bytes entries(SessionId named, SplittableRandom random) {
+        Batches batch = Batches.batch();
+        long number = number(random);
+        for (int left = random.nextInt(4); left > 0; left--) {
+            String value = "v".repeat(random.nextInt(30) == 0 ? 11 : random.nextInt(2));
+            var _ = switch (random.nextInt(30)) {
+                case 0 -> batch.close(named);
+                case 1 -> batch.open(random.nextLong(), 1);
+                case 2, 3, 4 -> batch.values(named, number(random), value, value);
+                default -> random.nextBoolean() ? batch.values(named, number, value) : batch.keyed(named, number, "k", value);
+            };
+            number++;
+        }
+        return Bytes.wrap(garbled(batch.bytes().toByteArray(), random));
+    }
+
+    private static long number(SplittableRandom random) {
+        long[] edges = {-1, SessionClaim.WINDOW, ProtocolLimits.INSTANCE_MAX, Long.MAX_VALUE - ProtocolLimits.VALUES_MAX};
+        return random.nextInt(10) == 0 ? edges[random.nextInt(edges.length)] : random.nextInt(4);
+    }
+
+    private static byte[] garbled(byte[] bytes, SplittableRandom random) {
+        if (bytes.length > 0 && random.nextInt(4) == 0) {
+            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+        }
+        return bytes;
+    }
+}
