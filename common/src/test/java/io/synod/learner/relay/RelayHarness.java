@@ -55,7 +55,8 @@ final class RelayHarness {
 
     void submit(long claim, Bytes entries) {
         relay.submit(claim,
-                Objects.requireNonNull(RelayedBlock.read(entries, ProtocolLimits.VALUE_BYTES_MAX, RelayedBlock.Gate.OPEN)));
+                Objects.requireNonNull(
+                        RelayedBlock.read(entries, ProtocolLimits.VALUE_BYTES_MAX, RelayedBlock.Gate.OPEN)));
         learner.round();
     }
 

@@ -59,7 +59,8 @@ class RelayTests {
         host.submit(owner, values(1, "a"));
         host.decideSubmits();
 
-        for (Digest wrong : new Digest[] {OTHER_SECRET, new SessionClaim(RelayHarness.SECRET, LOG, null, 0, 0).nonce()}) {
+        for (Digest wrong : new Digest[] {OTHER_SECRET,
+                new SessionClaim(RelayHarness.SECRET, LOG, null, 0, 0).nonce()}) {
             long stranger = host.claim(new SessionClaim(wrong, LOG, session, 1, 1));
             host.submit(stranger, values(2, "forged"));
 
@@ -89,6 +90,17 @@ class RelayTests {
 
         assertThat(host.takeEvents(host.lastClaim())).singleElement().isInstanceOf(Denied.class);
         assertThat(host.takeSubmits()).isEmpty();
+    }
+
+    @Test
+    void aLearnerThatSkipsAPartOfTheLogDropsItsClaims() {
+        host.submit(owner, values(1, "a"));
+
+        host.relay.onSkipped();
+        host.learner.round();
+
+        assertThat(host.takeEvents(owner)).singleElement().isInstanceOf(SessionReport.Dropped.class);
+        assertThat(host.relay.nextDeadlineNanos()).isEqualTo(MonotonicTime.NO_DEADLINE);
     }
 
     @Test
@@ -179,7 +191,8 @@ class RelayTests {
 
     private static void claimAtRandom(RelayHarness at, SessionId named, SplittableRandom random) {
         ByteBuffer claim = SessionMessages.write(
-                new SessionClaim(OTHER_SECRET, LOG, random.nextInt(8) == 0 ? null : named, number(random), number(random)));
+                new SessionClaim(OTHER_SECRET, LOG, random.nextInt(8) == 0 ? null : named, number(random),
+                        number(random)));
         try {
             var _ = at.claim(SessionMessages.readClaim(ByteBuffer.wrap(garbled(claim.array(), random))));
         } catch (ProtocolException _) {
@@ -196,7 +209,8 @@ class RelayTests {
                 case 0 -> batch.close(named);
                 case 1 -> batch.open(random.nextLong(), 1);
                 case 2, 3, 4 -> batch.values(named, number(random), value, value);
-                default -> random.nextBoolean() ? batch.values(named, number, value) : batch.keyed(named, number, "k", value);
+                default -> random.nextBoolean() ? batch.values(named, number, value)
+                        : batch.keyed(named, number, "k", value);
             };
             number++;
         }
@@ -204,7 +218,8 @@ class RelayTests {
     }
 
     private static long number(SplittableRandom random) {
-        long[] edges = {-1, SessionClaim.WINDOW, ProtocolLimits.INSTANCE_MAX, Long.MAX_VALUE - ProtocolLimits.VALUES_MAX};
+        long[] edges =
+                {-1, SessionClaim.WINDOW, ProtocolLimits.INSTANCE_MAX, Long.MAX_VALUE - ProtocolLimits.VALUES_MAX};
         return random.nextInt(10) == 0 ? edges[random.nextInt(edges.length)] : random.nextInt(4);
     }
 

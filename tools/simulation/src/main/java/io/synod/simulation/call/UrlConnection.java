@@ -105,7 +105,7 @@ public final class UrlConnection {
         }
     }
 
-    /** Stands for the learner's heartbeats. Safety must not rest on them, so before the heal most trouble is ignored. */
+    /** Stands for heartbeats. Safety must not rest on them, so before the heal most trouble is ignored. */
     private void listen(HostedLearner learner) {
         DeliveredLog delivered = learner.log();
         if (answers(learner)) {

@@ -97,7 +97,8 @@ final class WatchedLane implements ClientLane {
     void output(ClientOutput output) {
         switch (output) {
             case ClientOutput.Decided it ->
-                    settle(it.firstSerial(), it.count(), new ValueOutcome.Decided(it.log(), it.instance(), it.firstIndex()));
+                    settle(it.firstSerial(), it.count(),
+                            new ValueOutcome.Decided(it.log(), it.instance(), it.firstIndex()));
             case ClientOutput.Refused it -> settle(it.firstSerial(), it.count(), new ValueOutcome.Refused(it.reason()));
             case ClientOutput.Unknown it ->
                     settle(it.firstSerial(), it.count(), new ValueOutcome.Unknown(it.session(), it.firstNumber()));
