@@ -209,7 +209,15 @@ public final class CallBatcher<V> {
                 ask(own, turn);
             }
         } finally {
-            var unused = timeouts.limit(turn).whenComplete((none, late) -> next(turn));
+            var unused = timeouts.limit(turn).whenComplete((none, late) -> {
+                // If another thread has ended the turn already, this code runs on the sender's stack, which must not
+                // grow with each turn.
+                if (!turn.isSent && isAnyWaiting()) {
+                    otherThread.execute(() -> next(turn));
+                } else {
+                    next(turn);
+                }
+            });
             turn.isSent = true;
         }
     }

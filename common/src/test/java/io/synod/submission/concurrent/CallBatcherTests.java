@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -135,6 +136,21 @@ class CallBatcherTests {
         callAgainBeforeTheEnd(left);
 
         assertThat(left.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void aTurnThatAnotherThreadEndsAtOnceIsNotFollowedOnItsSendersStack() {
+        Executor preempting = task -> CompletableFuture.runAsync(task, Thread.ofPlatform()::start).join();
+        CallBatcher<Integer> batcher = new CallBatcher<>(this::question, () -> {},
+                new Timeouts(TimeUnit.MINUTES.toNanos(1)), true, preempting);
+        CompletableFuture<Thread> sender = new CompletableFuture<>();
+
+        batcher.call(ended -> {
+            batcher.call(_ -> sender.complete(Thread.currentThread()));
+            ended.run();
+        });
+
+        assertThat(sender.join()).isNotSameAs(Thread.currentThread());
     }
 
     private void callAgainBeforeTheEnd(CountDownLatch left) {

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.Append;
 import io.synod.Codec;
 import io.synod.ConflictException;
-import io.synod.DeniedException;
 import io.synod.Entry;
 import io.synod.Erasure;
 import io.synod.History;
@@ -20,6 +18,7 @@ import io.synod.LogGoneException;
 import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
+import io.synod.SynodException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,16 +123,15 @@ class ErasureTests {
 
     @Test
     void aRefusedErasureSaysWhyAndErasesNothing() {
-        assumeFalse(Boolean.getBoolean("synod.testing.by-url"), "a log of level 3 takes no values by URL");
         try (TestCluster cluster = TestCluster.start(1, Map.of("paxos.cluster.forming-level", "3"))) {
             Log<String> log = cluster.synod().log(Codec.TEXT);
             Position at = log.append(Append.of("kept").to("user-17")).join();
 
             assertThatIllegalArgumentException().isThrownBy(() -> log.erase("user-*"));
-            assertThatThrownBy(() -> log.erase("user-17")).isExactlyInstanceOf(DeniedException.class)
+            assertThatThrownBy(() -> log.erase("user-17")).isExactlyInstanceOf(SynodException.class)
                     .hasMessageContaining("below protocol level 4");
             assertThatThrownBy(() -> log.erase("user-17", new Position(at.log(), 9_000_000, 0)))
-                    .isExactlyInstanceOf(DeniedException.class).hasMessageContaining("the log ends with");
+                    .isExactlyInstanceOf(SynodException.class).hasMessageContaining("the log ends with");
             assertThatThrownBy(() -> log.erase("user-17", new Position("0000000000000001", at.instance(), 0)))
                     .isInstanceOf(LogGoneException.class);
             assertThat(log.stream("user-17").read().values()).containsExactly("kept");
