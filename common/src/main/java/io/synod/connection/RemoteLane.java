@@ -16,11 +16,10 @@ import io.synod.role.Links;
 import io.synod.submission.ClientLane;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -61,7 +60,7 @@ public final class RemoteLane implements ClientLane {
      *
      * @param logs the values may reach only a log that is each of these
      */
-    private record Run(long serial, List<Bytes> values, @Nullable Bytes key, Set<LogId> logs, long endNanos) {
+    private record Run(long serial, List<Bytes> values, @Nullable Bytes key, List<LogId> logs, long endNanos) {
 
         Run part(int from, int to) {
             return new Run(serial + from, values.subList(from, to), key, logs, endNanos);
@@ -84,7 +83,7 @@ public final class RemoteLane implements ClientLane {
     private final TreeMap<Long, Run> numbered = new TreeMap<>();
     private final TreeMap<Long, ValueOutcome> rejected = new TreeMap<>();
     private final TreeMap<Long, Outcome> outcomes = new TreeMap<>();
-    private Set<LogId> expectedLogs = Set.of();
+    private List<LogId> expectedLogs = List.of();
     private State state = State.UNCLAIMED;
     private Digest secret;
     private @Nullable SessionId session;
@@ -152,7 +151,7 @@ public final class RemoteLane implements ClientLane {
             return false;
         }
         if (!expectedLogs.contains(expected)) {
-            expectedLogs = new LinkedHashSet<>(expectedLogs);
+            expectedLogs = new ArrayList<>(expectedLogs);
             expectedLogs.add(expected);
         }
         return true;
@@ -357,7 +356,7 @@ public final class RemoteLane implements ClientLane {
      * @param obstacle says why values may not have been sent
      */
     public void onRound(long nowNanos, Supplier<String> obstacle) {
-        expectedLogs = Set.of();
+        expectedLogs = List.of();
         for (var next = numbered.ceilingEntry(expiredEnd); next != null
                 && nowNanos - next.getValue().endNanos >= 0; next = numbered.ceilingEntry(expiredEnd)) {
             tell(next.getValue(), unknown(next.getKey()));

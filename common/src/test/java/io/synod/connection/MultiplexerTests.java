@@ -29,12 +29,12 @@ class MultiplexerTests {
     private final Multiplexer.End end = new Multiplexer.End() {
         @Override
         public ByteBuffer heartbeat() {
-            return new LearnerHeartbeat(new LogId(1), 0, 1, "").toMessage();
+            return HeartbeatMessages.write(new LearnerHeartbeat(new LogId(1), 0, 1, ""));
         }
 
         @Override
         public void onHeartbeat(ByteBuffer payload) throws ProtocolException {
-            var _ = LearnerHeartbeat.read(payload);
+            var _ = HeartbeatMessages.read(payload);
         }
 
         @Override

@@ -34,6 +34,7 @@ public class SynodException extends RuntimeException {
             case Failure.NotActive unused -> new NotActiveException(message);
             case Failure.LogGone unused -> new LogGoneException(message);
             case Failure.OutcomeUnknown unused -> new UnknownOutcomeException(message);
+            case Failure.NotErased unused -> new SynodException(message);
             case Failure.Denied unused -> new DeniedException(message);
             case Failure.Refused refused -> new RefusedException(RefusedException.Reason.of(refused.reason()), message);
             case Failure unused -> new SynodException(message, cause instanceof Failure ? of(cause) : cause);

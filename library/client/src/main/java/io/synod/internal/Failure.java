@@ -51,10 +51,20 @@ public sealed class Failure extends RuntimeException {
     }
 
     /** A learner has refused a request for a reason that a repetition does not remove. */
-    public static final class Denied extends Failure {
+    public static sealed class Denied extends Failure {
         private static final long serialVersionUID = 1L;
 
         public Denied(String message) {
+            super(message);
+        }
+    }
+
+    /** A learner has refused a call about an erasure. Applications get no subclass for it, as with version 0.4.0. */
+    public static final class NotErased extends Denied {
+
+        private static final long serialVersionUID = 1L;
+
+        public NotErased(String message) {
             super(message);
         }
     }

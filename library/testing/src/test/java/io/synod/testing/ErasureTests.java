@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.Append;
 import io.synod.Codec;
@@ -123,6 +124,7 @@ class ErasureTests {
 
     @Test
     void aRefusedErasureSaysWhyAndErasesNothing() {
+        assumeFalse(Boolean.getBoolean("synod.testing.by-url"), "a log of level 3 takes no values by URL");
         try (TestCluster cluster = TestCluster.start(1, Map.of("paxos.cluster.forming-level", "3"))) {
             Log<String> log = cluster.synod().log(Codec.TEXT);
             Position at = log.append(Append.of("kept").to("user-17")).join();

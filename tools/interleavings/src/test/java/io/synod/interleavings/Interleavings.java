@@ -100,6 +100,8 @@ public final class Interleavings {
                 .addGuarantee(forClasses(Interleavings.class.getName()).methods("unobserved", "threadsOf").ignore())
                 // Bytes are immutable, and Lincheck throws at the kind of VarHandle that reads them.
                 .addGuarantee(forClasses("io.synod.protocol.Bytes").allMethods().ignore())
+                .addGuarantee(forClasses(name -> name.startsWith("io.synod.protocol.entry.ValueBlocks")).allMethods()
+                        .ignore())
                 .addGuarantee(forClasses("io.synod.cluster.ClientNode").methods("newRandom").ignore())
                 .addGuarantee(forClasses("io.synod.submission.concurrent.Timeouts").methods("setTimer").ignore())
                 .addGuarantee(forClasses(PLAIN_COLLECTIONS::contains).methods(name -> !name.equals("forEach")).ignore())

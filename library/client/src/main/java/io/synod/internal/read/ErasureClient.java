@@ -176,13 +176,15 @@ public final class ErasureClient {
         String reason = String.valueOf(why.getMessage());
         return switch (statusOf(why)) {
             case 0 -> new Failure("no learner answers (" + learner + ": " + why + ")", why);
-            case HttpURLConnection.HTTP_UNAUTHORIZED -> new Failure.Denied(learner + " refuses the token, or has got "
-                    + "none; an erasure needs an operator's token (synod.token-file, or a command's --token-file)");
-            case HttpURLConnection.HTTP_FORBIDDEN -> new Failure.Denied(
+            case HttpURLConnection.HTTP_UNAUTHORIZED -> new Failure.NotErased(
+                    learner + " refuses the token, or has got "
+                            + "none; an erasure needs an operator's token (synod.token-file, or a command's"
+                            + " --token-file)");
+            case HttpURLConnection.HTTP_FORBIDDEN -> new Failure.NotErased(
                     reason + "; an erasure needs an operator's token");
-            case HttpURLConnection.HTTP_NOT_FOUND -> new Failure.Denied(
+            case HttpURLConnection.HTTP_NOT_FOUND -> new Failure.NotErased(
                     reason + " (if that learner is older than 0.4.0, upgrade the servers)");
-            case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_CONFLICT -> new Failure.Denied(reason);
+            case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_CONFLICT -> new Failure.NotErased(reason);
             default -> new Failure(reason);
         };
     }

@@ -3,7 +3,6 @@ package io.synod.internal.remote;
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.internal.read.learner.Disconnection;
 import io.synod.role.Deterministic;
-import io.synod.udp.address.PeerAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which host a connection tries next, how long it pauses, when it leaves a learner, and when a refused token
  * counts as final. One address may hide many learners, so the same host is worth another try.
+ *
+ * @param <H> the type of hosts
  */
 @Deterministic
-final class HostChoice {
+final class HostChoice<H> {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
@@ -37,9 +38,9 @@ final class HostChoice {
     /** The learners that have said that they lack what one request asks for, once for each time. */
     private record Lack(long sinceNanos, List<Integer> learners) {}
 
-    private final List<PeerAddress> hosts;
+    private final List<H> hosts;
     private final boolean hasSupplier;
-    private final Map<PeerAddress, Disconnection> failures = new LinkedHashMap<>();
+    private final Map<H, Disconnection> failures = new LinkedHashMap<>();
     private final Map<String, Lack> lacks = new LinkedHashMap<>();
     private int next;
 
@@ -52,13 +53,13 @@ final class HostChoice {
     /** When a token was first refused since the last connection; null if none was. */
     private @Nullable Long refusedNanos;
 
-    HostChoice(List<PeerAddress> hosts, boolean hasSupplier) {
+    HostChoice(List<H> hosts, boolean hasSupplier) {
         this.hosts = hosts;
         this.hasSupplier = hasSupplier;
     }
 
     /** Returns the host of the present attempt or connection. */
-    PeerAddress host() {
+    H host() {
         return hosts.get(next);
     }
 

@@ -1,6 +1,7 @@
 package io.synod.internal.remote;
 
 import io.synod.connection.Channel;
+import io.synod.connection.HeartbeatMessages;
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.connection.Multiplexer;
 import io.synod.internal.read.learner.ClientWebSocket;
@@ -102,7 +103,7 @@ final class Line implements Multiplexer.End {
 
     @Override
     public void onHeartbeat(ByteBuffer payload) throws ProtocolException {
-        learner = LearnerHeartbeat.read(payload);
+        learner = HeartbeatMessages.read(payload);
         onHeartbeat.accept(this);
     }
 

@@ -54,7 +54,7 @@ public final class RemoteConnection implements AutoCloseable {
             .inheritInheritableThreadLocals(false).unstarted(this::run);
 
     /** The monitor of this field guards it. */
-    private final HostChoice hosts;
+    private final HostChoice<PeerAddress> hosts;
 
     /** Advances when a line has begun or an attempt has failed. Unlike a latch, it wakes each waiter by itself. */
     private final Phaser changes = new Phaser(1);
@@ -84,11 +84,11 @@ public final class RemoteConnection implements AutoCloseable {
         this.tokens = tokens;
         this.deadlineNanos = deadline.toNanos();
         this.dialer = dialer;
-        this.hosts = new HostChoice(url.hosts(), tokens != null);
+        this.hosts = new HostChoice<>(url.hosts(), tokens != null);
         thread.start();
     }
 
-    private <R> R ask(Function<HostChoice, R> question) {
+    private <R> R ask(Function<HostChoice<PeerAddress>, R> question) {
         synchronized (hosts) {
             return question.apply(hosts);
         }

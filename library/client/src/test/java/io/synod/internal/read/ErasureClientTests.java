@@ -11,6 +11,7 @@ import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,9 @@ class ErasureClientTests {
                     }
                     if (method.getDeclaringClass().equals(Object.class)) {
                         return method.invoke(script);
+                    }
+                    if (method.isDefault()) {
+                        return InvocationHandler.invokeDefault(self, method, arguments);
                     }
                     if (method.getName().equals("page")) {
                         long last = 60L + requests.size();

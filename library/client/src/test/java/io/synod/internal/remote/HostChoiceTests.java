@@ -22,8 +22,8 @@ class HostChoiceTests {
         return new LearnerHeartbeat(new LogId(1), id, 3, trouble);
     }
 
-    private static HostChoice refusedThrice(boolean hasSupplier) {
-        HostChoice choice = new HostChoice(List.of(ONE), hasSupplier);
+    private static HostChoice<PeerAddress> refusedThrice(boolean hasSupplier) {
+        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE), hasSupplier);
         choice.onConnected(0);
         choice.onDisconnected(10 * SECOND);
         for (int i = 0; i < 3; i++) {
@@ -35,7 +35,7 @@ class HostChoiceTests {
 
     @Test
     void pausesOnlyBetweenRoundsOfAllHostsAndForASecondAtMost() {
-        HostChoice choice = new HostChoice(List.of(ONE, TWO), false);
+        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE, TWO), false);
         long pause = 0;
         for (int round = 0; round < 200; round++) {
             assertThat(choice.host()).isEqualTo(ONE);
@@ -56,7 +56,7 @@ class HostChoiceTests {
 
     @Test
     void staysForAWhileIfAllLearnersHaveTrouble() {
-        HostChoice choice = new HostChoice(List.of(ONE), false);
+        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE), false);
         choice.onConnected(0);
 
         assertThat(IntStream.range(0, 20).filter(i -> choice.leaves(learner(i % 3, "cut off"), 0))).hasSize(6);
@@ -66,7 +66,7 @@ class HostChoiceTests {
 
     @Test
     void aPartOfTheLogIsGoneWhenEachLearnerLacksItOrNoOtherIsReached() {
-        HostChoice choice = new HostChoice(List.of(ONE), false);
+        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE), false);
 
         assertThat(IntStream.range(0, 3).mapToObj(id -> choice.onLack("from=1", learner(id, ""), 0)))
                 .containsExactly(true, true, false);

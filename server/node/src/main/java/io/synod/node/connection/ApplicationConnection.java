@@ -1,6 +1,7 @@
 package io.synod.node.connection;
 
 import io.synod.connection.Channel;
+import io.synod.connection.HeartbeatMessages;
 import io.synod.connection.Multiplexer;
 import io.synod.logging.Logger;
 import io.synod.node.access.Caller;
@@ -127,7 +128,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         if (System.nanoTime() - heardNanos > all.silenceNanosMax()) {
             end(SubscriptionEnd.Kind.SILENT);
         }
-        return all.heartbeat().toMessage();
+        return HeartbeatMessages.write(all.heartbeat());
     }
 
     @Override

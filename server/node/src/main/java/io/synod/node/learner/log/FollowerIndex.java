@@ -53,6 +53,7 @@ final class FollowerIndex<F> implements DeliveredLog.ValueConsumer {
     private final List<Group<F>> concerned = new ArrayList<>();
 
     private int keysWithSession;
+    private int keysWithObject;
 
     /** Adds a follower whose interest has a filter. */
     void add(F follower, Interest interest) {
@@ -86,6 +87,7 @@ final class FollowerIndex<F> implements DeliveredLog.ValueConsumer {
 
     private void count(Key key, int change) {
         keysWithSession += key.session() == null ? 0 : change;
+        keysWithObject += key.object() == null ? 0 : change;
         Pattern pattern = key.pattern();
         if (pattern != null && pattern.isPrefix()) {
             int length = pattern.name().length();
@@ -108,7 +110,7 @@ final class FollowerIndex<F> implements DeliveredLog.ValueConsumer {
         if (keysWithSession > 0) {
             mark(new Key(session, null), instance);
         }
-        String object = ObjectLayout.objectOf(value);
+        String object = keysWithObject == 0 ? null : ObjectLayout.objectOf(value);
         if (object != null) {
             mark(new Key(null, null, object), instance);
         }
