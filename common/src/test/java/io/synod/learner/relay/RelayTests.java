@@ -24,6 +24,7 @@ import io.synod.role.MonotonicTime;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -170,13 +171,14 @@ class RelayTests {
     }
 
     private static void act(RelayHarness at, SessionId named, SplittableRandom random) {
+        List<SubmitRefused.Reason> reasons = List.of(SubmitRefused.Reason.values());
         switch (random.nextInt(12)) {
             case 0, 1, 2 -> claimAtRandom(at, named, random);
             case 3, 4 -> at.decideSubmits();
             case 5 -> at.relay.release(random.nextLong(2, at.lastClaim() + 2));
             case 6 -> at.takeSubmits().forEach(submit -> at.learner.from(at.learner.settings.layout().proposer(0), 9,
                     new SubmitRefused(submit.attempt(),
-                            SubmitRefused.Reason.values()[random.nextInt(SubmitRefused.Reason.values().length)], 0)));
+                            reasons.get(random.nextInt(reasons.size())), 0)));
             default -> {
                 RelayedBlock block = RelayedBlock.read(entries(named, random), 10,
                         (_, _) -> random.nextInt(40) == 0 ? "denied" : null);
@@ -193,8 +195,10 @@ class RelayTests {
         ByteBuffer claim = SessionMessages.write(
                 new SessionClaim(OTHER_SECRET, LOG, random.nextInt(8) == 0 ? null : named, number(random),
                         number(random)));
+        byte[] bytes = new byte[claim.capacity()];
+        claim.clear().get(bytes);
         try {
-            var _ = at.claim(SessionMessages.readClaim(ByteBuffer.wrap(garbled(claim.array(), random))));
+            var _ = at.claim(SessionMessages.readClaim(ByteBuffer.wrap(garbled(bytes, random))));
         } catch (ProtocolException _) {
             // The host ends such a channel, and the relay gets nothing.
         }

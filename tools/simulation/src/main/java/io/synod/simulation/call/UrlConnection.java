@@ -145,7 +145,12 @@ public final class UrlConnection {
     private void round() {
         long nowNanos = host.nowNanos();
         lane.onRound(nowNanos, () -> "no learner has served in time");
-        while (channel != null && line instanceof Line to && lane.nextEntries(nowNanos) instanceof Bytes entries) {
+        while (channel != null && line != null) {
+            Line to = line;
+            Bytes entries = lane.nextEntries(nowNanos);
+            if (entries == null) {
+                break;
+            }
             channel.send(entries, to.valueBytesMax, (value, hasKey) -> denies(to, value, hasKey) ? "denied" : null);
             perhapsBreak();
         }

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -190,7 +191,8 @@ public final class SessionChannels implements ClusterListener {
 
     @Override
     public void output(Host host, Output output) {
-        if (output instanceof RelayOutput relayed && channels.get(relayed.claim()) instanceof Channel channel) {
+        if (output instanceof RelayOutput relayed && channels.containsKey(relayed.claim())) {
+            Channel channel = Objects.requireNonNull(channels.get(relayed.claim()));
             switch (relayed) {
                 case RelayOutput.Reported reported -> channel.report(reported);
                 case RelayOutput.ReplayNeeded needed -> channel.replay(needed);
