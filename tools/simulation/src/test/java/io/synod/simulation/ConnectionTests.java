@@ -45,7 +45,7 @@ class ConnectionTests {
                         "S8: |T7: |U3: "),
                 Arguments.of("sends unknown values again", LANE, "RemoteLane.giveUp", "S8: |T7: "),
                 Arguments.of("forgets what an ended session has left", LANE, "ArrayDeque.addFirst", "L1: "),
-                Arguments.of("relays into any log", LANE, "Set.add", "T1[13]: "));
+                Arguments.of("relays into any log", LANE, "List.add", "T1[13]: "));
     }
 
     @ParameterizedTest(name = "{0}")
