@@ -159,6 +159,11 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         return first > Math.max(1, other.first);
     }
 
+    /** Returns the length of all listed files. */
+    public long bytes() {
+        return files.values().stream().mapToLong(FileSum::bytes).sum();
+    }
+
     /** Describes the backup's instances in words for the operator. */
     public String extent() {
         return "log " + continues.log() + (first > 1 ? " from instance " + first : "") + " up to instance "

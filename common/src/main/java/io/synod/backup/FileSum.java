@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -43,6 +44,13 @@ public record FileSum(long bytes, String sha256) {
             bytes += read;
         }
         return new FileSum(bytes, HexFormat.of().formatHex(digest.digest()));
+    }
+
+    /** Writes a stream to a new file, and returns the sum of what was written. */
+    public static FileSum ofCopy(InputStream in, Path target) throws IOException {
+        try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
+            return ofCopy(in, Long.MAX_VALUE, out);
+        }
     }
 
     private static MessageDigest digest() {

@@ -9,12 +9,20 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.RetentionLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param note describes the files that the directory should have
  */
 public record Backup(Path path, BackupNote note) {
+
+    /** A file of up to this length is read by every backup, since that costs next to nothing. */
+    static final int SMALL_BYTES = 4 << 10;
 
     /**
      * Reads the note in a directory.
@@ -77,16 +88,56 @@ public record Backup(Path path, BackupNote note) {
         return !note.files().isEmpty();
     }
 
-    /** Reads every file that the note lists, and returns a sentence for each file that differs from the list. */
-    List<String> faults() {
+    /**
+     * Reads every file that the note lists, and returns a sentence for each file that differs from the list.
+     *
+     * @param done is told the length of each file
+     */
+    List<String> faults(LongConsumer done) {
         List<String> faults = new ArrayList<>();
         new TreeMap<>(note.files()).forEach((file, sum) -> {
             String difference = sum.difference(path.resolve(file));
             if (!difference.isEmpty()) {
-                faults.add(file + " " + difference);
+                String advice = distrust(file, sum) ? "" : " (delete it before the next backup)";
+                faults.add(file + " " + difference + advice);
             }
+            done.accept(sum.bytes());
         });
         return faults;
+    }
+
+    /**
+     * Returns whether a file may be taken to have a checksum without being read. The note is written after all files
+     * are checked and durable, so it vouches for each file that is older than itself.
+     */
+    boolean vouchesFor(String file, FileSum sum) throws IOException {
+        if (sum.bytes() <= SMALL_BYTES || !sum.equals(note.files().get(file))) {
+            return false;
+        }
+        try {
+            var found = Files.readAttributes(path.resolve(file), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return found.isRegularFile() && found.size() == sum.bytes()
+                    && found.lastModifiedTime().compareTo(noted()) < 0;
+        } catch (FileSystemException _) {
+            return false;
+        }
+    }
+
+    private FileTime noted() throws IOException {
+        return Files.getLastModifiedTime(path.resolve(BackupNote.FILE));
+    }
+
+    /** Dates a damaged file so that the next backup reads it, and then repairs it. Returns false if that fails. */
+    private boolean distrust(String file, FileSum sum) {
+        try {
+            if (vouchesFor(file, sum)) {
+                Files.setLastModifiedTime(path.resolve(file),
+                        Collections.max(List.of(noted(), FileTime.from(Instant.now()))));
+            }
+            return !vouchesFor(file, sum);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Returns the checksum of each file by its path. If the note lists no checksums, they are computed. */
@@ -146,19 +197,22 @@ public record Backup(Path path, BackupNote note) {
     /**
      * Copies the backup's existing files into the data directory of a learner.
      *
-     * @return the copy, which has not been checked
+     * @param done is told the length of each file
+     * @return the checksum of each copied file
      */
-    public Backup copyTo(Path target) throws IOException {
-        for (String file : hasChecksums() ? note.files().keySet() : present()) {
-            if (belongs(file) && Files.isRegularFile(path.resolve(file))) {
+    Map<String, FileSum> copyTo(Path target, LongConsumer done) throws IOException {
+        Map<String, FileSum> copied = new TreeMap<>();
+        for (String file : hasChecksums() ? new TreeSet<>(note.files().keySet()) : ownFiles()) {
+            if (Files.isRegularFile(path.resolve(file))) {
                 Path to = target.resolve(file);
                 Files.createDirectories(to.getParent());
-                // Copying through a stream keeps the permissions of a read-only backup away from the new file.
                 try (var in = Files.newInputStream(path.resolve(file))) {
-                    Files.copy(in, to);
+                    FileSum sum = FileSum.ofCopy(in, to);
+                    copied.put(file, sum);
+                    done.accept(sum.bytes());
                 }
             }
         }
-        return new Backup(target, note);
+        return copied;
     }
 }

@@ -1,9 +1,11 @@
 package io.synod.cli.backup;
 
 import io.synod.backup.BackupNote;
+import io.synod.backup.FileSum;
 import io.synod.cli.cluster.Installation;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Progress;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
@@ -12,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,15 +46,39 @@ public final class BackupCheck {
      * @return the backup's note, with the first instance
      * @throws CommandFailure if the backup is damaged
      */
-    public static BackupNote requireWhole(Backup backup, String called) throws IOException {
+    public static BackupNote requireWhole(Backup backup, String called, Progress progress) throws IOException {
         if (!backup.hasChecksums()) {
-            return requireReadable(backup, called);
+            return requireReadable(backup, called, progress);
         }
-        List<String> faults = backup.faults();
+        List<String> faults;
+        AtomicLong done = new AtomicLong();
+        try (var _ = progress.during("checking the backup", done, backup.note().bytes())) {
+            faults = backup.faults(done::addAndGet);
+        }
         if (!faults.isEmpty()) {
             int named = Math.min(faults.size(), FAULTS_NAMED_MAX);
             throw damaged(called, String.join("; ", faults.subList(0, named))
                     + (named < faults.size() ? "; and " + (faults.size() - named) + " more" : ""));
+        }
+        return backup.note();
+    }
+
+    /** Copies a backup into a learner's data directory, and checks it on the way as {@link #requireWhole} does. */
+    public static BackupNote copyWhole(Backup backup, Path target, String called, Progress progress)
+            throws IOException {
+        Map<String, FileSum> copied;
+        AtomicLong done = new AtomicLong();
+        try (var _ = backup.hasChecksums() ? progress.during("copying the backup", done, backup.note().bytes())
+                : progress.during(() -> "copying the backup")) {
+            copied = backup.copyTo(target, done::addAndGet);
+        }
+        if (!backup.hasChecksums()) {
+            return requireReadable(new Backup(target, backup.note()), called, progress);
+        }
+        if (!copied.equals(backup.note().files())) {
+            // The check names the damaged files.
+            var _ = requireWhole(backup, called, progress);
+            throw damaged(called, "two reads of its files gave different bytes");
         }
         return backup.note();
     }
@@ -70,13 +98,16 @@ public final class BackupCheck {
     }
 
     /** Checks a backup as {@link #requireWhole} does, but always with the learner's program. */
-    static BackupNote requireReadable(Backup backup, String called) throws IOException {
+    static BackupNote requireReadable(Backup backup, String called, Progress progress) throws IOException {
         if (!canRead()) {
             throw new CommandFailure(ExitStatus.FAILED, called
                     + " lists no checksums, so only the learner's program can "
                     + "check it, and that program is not installed here");
         }
-        Matcher held = read(backup.path(), called, HELD);
+        Matcher held;
+        try (var _ = progress.during(() -> "reading the backup")) {
+            held = read(backup.path(), called, HELD);
+        }
         Continuation noted = backup.note().continues();
         if (!noted.ends(LogId.parse(held.group(1))) || Long.parseLong(held.group(3)) < noted.instance()) {
             throw damaged(called, "it should hold " + backup.note().extent() + ", and holds log " + held.group(1)

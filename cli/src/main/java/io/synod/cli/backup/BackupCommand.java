@@ -12,6 +12,7 @@ import io.synod.cli.shared.CommandLock;
 import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Progress;
 import io.synod.cluster.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,8 +61,12 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(names = "--verify", description = "Only check that the backup in DIR is intact. Needs no cluster.")
     private boolean verify;
 
+    @SuppressWarnings("NullAway.Init") // set at the start of the call
+    private Progress progress;
+
     @Override
     public Integer call() throws IOException {
+        progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
         if (verify && keepFormer) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--verify makes no backup, so --keep-former does not go with it");
@@ -75,7 +80,7 @@ public final class BackupCommand implements Callable<Integer> {
     private String verify(BackupDirectory directory) throws IOException {
         try (CommandLock _ = directory.lockToRead()) {
             Backup backup = directory.read();
-            BackupNote note = BackupCheck.requireWhole(backup, "the backup in " + target);
+            BackupNote note = BackupCheck.requireWhole(backup, "the backup in " + target, progress);
             backup.foreignFiles().forEach(file -> say(backup.path().resolve(file) + " is no part of the backup"));
             return target + " is whole, and holds " + note.extent();
         }
@@ -89,7 +94,7 @@ public final class BackupCommand implements Callable<Integer> {
                 ? new Topology(roster.members().stream().map(NodeResponse::node).toList(), roster.quorums())
                 : null;
         try (CommandLock _ = directory.lockToWrite();
-                LearnerCopy copy = new LearnerCopy(rest, this::say);
+                LearnerCopy copy = new LearnerCopy(rest, progress);
                 OnSignal _ = OnSignal.undo(copy::close)) {
             directory.prepare();
             BackupNote note = gather(directory, copy, rest).withTopology(shape);
@@ -97,11 +102,14 @@ public final class BackupCommand implements Callable<Integer> {
             if (overwrite.loss() != Loss.NOTHING) {
                 say(overwrite.words());
             }
-            directory.replace(note, switch (overwrite.loss()) {
+            boolean keeps = switch (overwrite.loss()) {
                 case NOTHING -> false;
                 case EXPIRED -> keepFormer;
                 case CHECKPOINTS, UNKNOWN, INSTANCES -> true;
-            });
+            };
+            try (var _ = progress.during(() -> "syncing the backup")) {
+                directory.replace(note, keeps, copy.durable());
+            }
             return target + " holds log " + note.continues().log() + " up to instance " + note.continues().instance()
                     + "; " + copy.travelled() + " bytes travelled";
         }
@@ -147,7 +155,7 @@ public final class BackupCommand implements Callable<Integer> {
                         + " is not installed here to do that: upgrade the learner");
                 return gathered.note().withoutFiles();
             }
-            BackupNote note = BackupCheck.requireReadable(gathered, "the copy of " + rest.name());
+            BackupNote note = BackupCheck.requireReadable(gathered, "the copy of " + rest.name(), progress);
             // An earlier build does not say where its log begins, so that is known only now.
             requireAllowed(directory, note);
             return note;
@@ -172,7 +180,6 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void say(String line) {
-        spec.commandLine().getErr().println(line);
-        spec.commandLine().getErr().flush();
+        progress.line(line);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -161,9 +162,14 @@ public final class BackupDirectory {
      * is durable.
      *
      * @param keepFormer whether the former backup stays under another name
+     * @param durable the gathered files that are links to durable files
      */
-    void replace(BackupNote note, boolean keepFormer) throws IOException {
-        disk.syncTree(gathered);
+    void replace(BackupNote note, boolean keepFormer, Set<Path> durable) throws IOException {
+        for (Path file : Disk.tree(gathered).reversed()) {
+            if (!durable.contains(file)) {
+                disk.sync(file);
+            }
+        }
         Path noteFile = Files.writeString(gathered.resolve(BackupNote.FILE), note.text());
         disk.sync(noteFile);
         disk.sync(gathered);

@@ -4,6 +4,8 @@ import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.CheckpointFiles;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,9 @@ public record CheckpointFile(String path, long instance, String name) {
      * and the same or a later instance.
      */
     static List<String> notSuperseded(Collection<String> former, Collection<String> next) {
-        List<CheckpointFile> successors = among(next);
-        return among(former).stream().filter(file -> successors.stream().noneMatch(file::isSupersededBy))
+        Map<String, Long> newest =
+                among(next).stream().collect(Collectors.toMap(file -> file.name, file -> file.instance, Math::max));
+        return among(former).stream().filter(file -> file.instance > newest.getOrDefault(file.name, -1L))
                 .map(CheckpointFile::path).toList();
     }
 
@@ -37,9 +40,5 @@ public record CheckpointFile(String path, long instance, String name) {
         CheckpointFiles.FileName parsed =
                 path.startsWith(FOLDER) ? CheckpointFiles.parseFileName(path.substring(FOLDER.length())) : null;
         return parsed == null ? null : new CheckpointFile(path, parsed.instance(), parsed.name());
-    }
-
-    private boolean isSupersededBy(CheckpointFile other) {
-        return name.equals(other.name) && instance <= other.instance;
     }
 }

@@ -9,6 +9,7 @@ import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
+import io.synod.cli.shared.Progress;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -17,12 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The copy of its store that a learner makes for one backup, and whose files the learner serves over HTTP. Each copy
@@ -32,7 +36,7 @@ final class LearnerCopy implements AutoCloseable {
 
     private static final String ENDPOINT = "/actuator/backup";
     private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
-    /** This limit is long because the learner reads its whole store before it lists the files. */
+    /** This limit is long because the learner may read its whole store before it lists the files. */
     private static final Duration COPY_MAX = Duration.ofHours(1);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
     private static final List<Integer> REFUSED = List.of(401, 403, 409);
@@ -41,18 +45,16 @@ final class LearnerCopy implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
     private final JsonCalls rest;
-    private final Consumer<String> say;
+    private final Progress progress;
+    private final Set<Path> durable = new HashSet<>();
     private final String name = UUID.randomUUID().toString();
     private volatile boolean asked;
     private long travelled;
 
-    /**
-     * @param rest calls the learner
-     * @param say receives the reason for which the learner is asked again
-     */
-    LearnerCopy(JsonCalls rest, Consumer<String> say) {
+    /** @param rest calls the learner */
+    LearnerCopy(JsonCalls rest, Progress progress) {
         this.rest = rest;
-        this.say = say;
+        this.progress = progress;
     }
 
     /**
@@ -61,7 +63,7 @@ final class LearnerCopy implements AutoCloseable {
      * @return the learner's description of the copy; an earlier build leaves the checksums empty
      */
     BackupNote take() {
-        try {
+        try (var _ = progress.during(() -> "the learner checks its new files")) {
             // This short call notices a halted learner long before the next call would time out.
             rest.get("/actuator/health/liveness", ANSWER_MAX);
             asked = true;
@@ -87,7 +89,7 @@ final class LearnerCopy implements AutoCloseable {
             }
             if (!answer.problem().equals(said)) {
                 said = answer.problem();
-                say.accept(rest.name() + " makes no copy yet, and is asked again: " + said);
+                progress.line(rest.name() + " makes no copy yet, and is asked again: " + said);
             }
             Pause.millis(PAUSE_MILLIS);
         }
@@ -126,19 +128,29 @@ final class LearnerCopy implements AutoCloseable {
      */
     Backup gather(BackupNote offered, Path former, Path target) throws IOException {
         Map<String, FileSum> files = new TreeMap<>();
-        for (Map.Entry<String, FileSum> file : new TreeMap<>(offered.files()).entrySet()) {
-            Path to = target.resolve(file.getKey());
-            Files.createDirectories(to.getParent());
-            Path before = former.resolve(file.getKey());
-            FileSum sum = file.getValue();
-            if (sum.sha256().isEmpty()) {
-                sum = fetch(file.getKey(), sum, to);
-                // The former backup may be kept, and then takes room only for the files that differ.
-                reuse(before, sum, to);
-            } else if (!reuse(before, sum, to)) {
-                fetch(file.getKey(), sum, to);
+        Backup present = Backup.readIfSound(former);
+        for (Path folder : offered.files().keySet().stream().map(file -> target.resolve(file).getParent()).distinct()
+                .toList()) {
+            Files.createDirectories(folder);
+        }
+        AtomicLong done = new AtomicLong();
+        try (var _ = progress.during("copying", done, offered.bytes())) {
+            for (Map.Entry<String, FileSum> file : new TreeMap<>(offered.files()).entrySet()) {
+                Path to = target.resolve(file.getKey());
+                Path before = former.resolve(file.getKey());
+                FileSum sum = file.getValue();
+                if (sum.sha256().isEmpty()) {
+                    sum = fetch(file.getKey(), sum, to);
+                    // The former backup may be kept, and then takes room only for the files that differ.
+                    reuse(before, sum, to);
+                } else if (present != null && present.vouchesFor(file.getKey(), sum) && link(before, to)) {
+                    durable.add(to);
+                } else if (!reuse(before, sum, to)) {
+                    fetch(file.getKey(), sum, to);
+                }
+                files.put(file.getKey(), sum);
+                done.addAndGet(sum.bytes());
             }
-            files.put(file.getKey(), sum);
         }
         return new Backup(target,
                 new BackupNote(offered.cluster(), offered.learner(), offered.continues(), offered.first(), files));
@@ -149,34 +161,61 @@ final class LearnerCopy implements AutoCloseable {
             return false;
         }
         Files.deleteIfExists(to);
-        try {
-            Files.createLink(to, before);
-        } catch (IOException | UnsupportedOperationException _) {
+        if (!link(before, to)) {
             Files.copy(before, to);
         }
         return true;
     }
 
-    private FileSum fetch(String file, FileSum listed, Path to) throws IOException {
+    private static boolean link(Path before, Path to) {
         try {
-            rest.download(ENDPOINT + "/" + file + "?copy=" + name, to, SILENCE_MAX);
+            Files.createLink(to, before);
+            return true;
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
+    private FileSum download(String file, Path to) throws IOException {
+        AtomicReference<FileSum> written = new AtomicReference<>();
+        JsonCalls.Answer answer = rest.download(ENDPOINT + "/" + file + "?copy=" + name,
+                body -> written.set(FileSum.ofCopy(body, to)), SILENCE_MAX);
+        if (answer.status() == HttpURLConnection.HTTP_CONFLICT) {
+            throw new CommandFailure(ExitStatus.REFUSED, rest.name() + " makes no copy: " + answer.problem());
+        }
+        FileSum sum = written.get();
+        if (sum == null) {
+            throw new IOException("it answers " + answer.status() + " for " + file);
+        }
+        return sum;
+    }
+
+    private FileSum fetch(String file, FileSum listed, Path to) throws IOException {
+        FileSum came;
+        try {
+            came = download(file, to);
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "the copy of " + rest.name()
                     + " arrived incomplete, and the former backup is unchanged: " + CommandFailure.text(e), e);
         }
-        FileSum came = FileSum.of(to);
         if (came.bytes() != listed.bytes()) {
             throw new CommandFailure(ExitStatus.FAILED, file + " came with " + came.bytes() + " bytes of "
                     + listed.bytes() + "; the former backup is unchanged");
         }
         if (!listed.sha256().isEmpty() && !came.equals(listed)) {
             throw new CommandFailure(ExitStatus.FAILED,
-                    file + " came with other bytes than the learner has listed; the former backup is unchanged");
+                    file + " came with other bytes than the learner has listed; the former backup is unchanged."
+                            + " If that happens again, take the copy of another learner");
         }
         travelled += came.bytes();
         return came;
+    }
+
+    /** Returns the gathered files that need no sync, since the former backup has made them durable. */
+    Set<Path> durable() {
+        return durable;
     }
 
     /** Returns how many bytes were downloaded from the learner. */

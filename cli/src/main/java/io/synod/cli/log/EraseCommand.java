@@ -6,6 +6,7 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Progress;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
@@ -19,6 +20,7 @@ import io.synod.protocol.stream.StreamLimits;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -159,8 +161,13 @@ public final class EraseCommand implements Callable<Integer> {
 
     private ErasureState await(ErasureClient calls, ErasureState begun) throws InterruptedException {
         tell(begun.toString());
-        try {
-            return calls.await(begun, Duration.ofSeconds(timeoutSeconds), news -> tell(news.toString()));
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        AtomicReference<ErasureState> latest = new AtomicReference<>(begun);
+        try (var _ = progress.during(() -> String.valueOf(latest.get()))) {
+            return calls.await(begun, Duration.ofSeconds(timeoutSeconds), news -> {
+                latest.set(news);
+                progress.line("synod: " + news);
+            });
         } catch (Failure e) {
             // The erasure is in the log, so the status must not say that nothing was done.
             throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.UNKNOWN,

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -98,13 +99,23 @@ final class RemoteNewLog {
      */
     Roster fromBackup(Backup backup, Runnable lastCheck) throws IOException {
         Map<String, FileSum> files = backup.files();
-        order.put("bytes", files.values().stream().mapToLong(FileSum::bytes).sum());
+        long bytes = files.values().stream().mapToLong(FileSum::bytes).sum();
+        order.put("bytes", bytes);
         Function<NodeResponse, String> data = _ -> "backup";
         members.forEach(member -> step(member, "check", data, "nothing was changed"));
+        List<NodeResponse> learners =
+                members.stream().filter(member -> member.node().type().hosts(RoleType.LEARNER)).toList();
+        AtomicLong sent = new AtomicLong();
+        try (var _ = progress.during("sending the backup", sent, bytes)) {
+            // Each file goes to all learners while it is in the system's cache, so the disk is read only once.
+            files.forEach((file, sum) -> {
+                learners.forEach(learner -> upload(new JsonCalls(learner, calls), backup.path(), file, sum));
+                sent.addAndGet(sum.bytes());
+            });
+        }
         int level = Levels.OLDEST;
-        for (NodeResponse learner : members) {
-            if (learner.node().type().hosts(RoleType.LEARNER)) {
-                files.forEach((file, sum) -> upload(new JsonCalls(learner, calls), backup.path(), file, sum));
+        for (NodeResponse learner : learners) {
+            try (var _ = progress.during(() -> learner.node() + " reads the backup")) {
                 StagedLevel staged = step(learner, "stage", data, "nothing was changed").as(StagedLevel.class);
                 // An earlier version names no level, and each learner knows of its own erasures.
                 if (staged.raised() && staged.level() > level) {
@@ -140,7 +151,6 @@ final class RemoteNewLog {
     }
 
     private void upload(JsonCalls learner, Path backup, String file, FileSum sum) {
-        progress.state("sending " + file + " to " + learner.name());
         String path = "/actuator/restore?file=" + URLEncoder.encode(file, StandardCharsets.UTF_8) + "&sha256="
                 + sum.sha256();
         try {

@@ -11,6 +11,7 @@ import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.Pause;
+import io.synod.cli.shared.Progress;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
@@ -83,12 +84,14 @@ final class Restoration implements AutoCloseable {
      * @return the backup's note, with the first instance
      * @throws CommandFailure if it is damaged
      */
-    BackupNote copy(Backup backup, NodeType type, String called) throws IOException {
+    BackupNote copy(Backup backup, NodeType type, String called, Progress progress) throws IOException {
         disk.deleteTree(forming);
         Path learner = target.learnerDirectory(new ServiceName(type, backup.note().learner()));
-        Backup copy = backup.copyTo(Files.createDirectories(forming.resolve(target.stores().relativize(learner))));
-        BackupNote note = BackupCheck.requireWhole(copy, called);
-        disk.syncTree(forming);
+        Path copy = Files.createDirectories(forming.resolve(target.stores().relativize(learner)));
+        BackupNote note = BackupCheck.copyWhole(backup, copy, called, progress);
+        try (var _ = progress.during(() -> "syncing the copy")) {
+            disk.syncTree(forming);
+        }
         return note;
     }
 

@@ -118,7 +118,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 Backup source = directory.read();
                 NodeType type = plan(source.note()).replicas() > 0 ? NodeType.REPLICA : NodeType.LEARNER;
                 String called = "the backup in " + backup;
-                BackupNote note = restoration.copy(source, type, called);
+                BackupNote note = restoration.copy(source, type, called, progress);
                 whole = note.continues();
                 Continuation continuation = continuation(note);
                 plan = plan(note).continuing(note.cluster(), continuation,
@@ -151,7 +151,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private void restoreRemotely(BackupDirectory directory, Progress progress) throws IOException {
         try (CommandLock _ = directory.lockToRead()) {
             Backup source = directory.read();
-            BackupNote note = BackupCheck.requireWhole(source, "the backup in " + backup);
+            BackupNote note = BackupCheck.requireWhole(source, "the backup in " + backup, progress);
             Continuation continuation = continuation(note);
             RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
             Roster roster = remote.roster();

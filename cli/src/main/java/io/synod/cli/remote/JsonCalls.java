@@ -142,12 +142,12 @@ public final class JsonCalls {
     }
 
     /**
-     * Gets a path into a new file.
+     * Gets a path, and gives the body to a reader if the status is 200.
      *
      * @param wait for how long nothing may come
      */
-    public void download(String path, Path file, Duration wait) throws IOException {
-        http().calls().download(address(), path, file, wait);
+    public Answer download(String path, ServiceCalls.BodyReader reader, Duration wait) throws IOException {
+        return answer(http().calls().download(address(), path, reader, wait));
     }
 
     /** Puts a file, otherwise as {@link #get}. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -28,6 +29,8 @@ public final class MembersCalls {
     private static final String PATH = "/actuator/members";
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
     private static final Duration LOOK_MAX = Duration.ofSeconds(2);
+    /** A survey waits for members that hang, so a short wait makes none. */
+    private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(5);
     private static final long LOOK_MILLIS = 100;
     private static final int CONFLICT = 409;
     private static final int GATEWAY_TIMEOUT = 504;
@@ -262,10 +265,21 @@ public final class MembersCalls {
         return view != null && view.leads() && waitsFor(view).isEmpty();
     }
 
+    /** Says how far the learners have come that lack more than a hundredth of the log. */
+    private String catchingUp() {
+        List<NodeResponse> learners = Roster.find(cluster, calls).with(RoleType.LEARNER);
+        long last = learners.stream().mapToLong(NodeResponse::delivered).max().orElse(0);
+        return learners.stream().filter(one -> one.delivered() >= 0 && one.delivered() < last - last / 100)
+                .map(one -> one.node() + " has reached instance " + one.delivered() + " of " + last + "; ")
+                .collect(Collectors.joining());
+    }
+
     /**
      * Waits until a leader waits for nothing more; returns null if it does not know of a membership that was proposed.
      */
     private @Nullable Members await(int number) {
+        long surveyedNanos = System.nanoTime();
+        String catchingUp = "";
         while (true) {
             Members view = number == 0 ? look() : lookAgain();
             String waitsFor = view != null && view.leads() ? waitsFor(view) : "no proposer leads";
@@ -273,7 +287,11 @@ public final class MembersCalls {
                 return view.number() < number ? null : view;
             }
             requireTimeLeft(number, waitsFor);
-            progress.accept(waitsFor);
+            if (System.nanoTime() - surveyedNanos > SURVEY_INTERVAL.toNanos()) {
+                catchingUp = catchingUp();
+                surveyedNanos = System.nanoTime();
+            }
+            progress.accept(catchingUp + waitsFor);
             try {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
             } catch (InterruptedException e) {

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,47 @@ class BackupCommandTests {
         assertThat(result.err()).contains("kept-unknown");
         assertThat(held(target())).isEqualTo(learner.files);
         assertThat(held(target().resolve("kept-unknown"))).isEqualTo(former);
+    }
+
+    /** Backs up a file that is too large to be read by every run, and returns it. */
+    private Path largeFile() throws IOException {
+        learner.files.put(SORTED, "1".repeat(2 * Backup.SMALL_BYTES));
+        assertThat(backup().exit()).isZero();
+        learner.fetched.clear();
+        return Files.setLastModifiedTime(target().resolve("learner").resolve(SORTED), FileTime.fromMillis(1_000));
+    }
+
+    @Test
+    void anUpdateReadsNoUntouchedFileUntilVerifyHasFoundItDamaged() throws IOException {
+        Path file = largeFile();
+        FileTime written = Files.getLastModifiedTime(file);
+        Damage.FLIPPED.inflict(file);
+        Files.setLastModifiedTime(file, written);
+
+        assertThat(backup().exit()).isZero();
+        assertThat(learner.fetched).isEmpty();
+
+        assertThat(verify(target()).err()).contains(SORTED + " differs from its checksum");
+        assertThat(backup().exit()).isZero();
+        assertThat(held(target())).isEqualTo(learner.files);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLargeFileThatSomebodyHasChangedIsFetchedAgain(Damage damage) throws IOException {
+        damage.inflict(largeFile());
+
+        assertThat(backup().exit()).isZero();
+        assertThat(held(target())).isEqualTo(learner.files);
+    }
+
+    @Test
+    void anUntouchedFileThatTheLearnerHasRewrittenIsFetchedAgain() throws IOException {
+        Path file = largeFile();
+        learner.files.put(SORTED, Files.readString(file).replace('1', '0'));
+
+        assertThat(backup().exit()).isZero();
+        assertThat(held(target())).isEqualTo(learner.files);
     }
 
     /** An application may store a checkpoint again at the same instance. */

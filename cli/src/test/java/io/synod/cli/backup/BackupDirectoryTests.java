@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +78,7 @@ class BackupDirectoryTests {
         Files.createDirectories(file.getParent());
         Files.writeString(file, continues.toString());
         BackupNote note = new BackupNote("orders", 1, continues, 1, Map.of(BackupLayout.IDENTITY, FileSum.of(file)));
-        directory.replace(note, keepFormer);
+        directory.replace(note, keepFormer, Set.of());
         return note;
     }
 
@@ -116,7 +117,7 @@ class BackupDirectoryTests {
                 assertThat(e).hasMessage("killed");
             }
             Backup left = directory(at).read();
-            assertThat(left.faults()).isEmpty();
+            assertThat(left.faults(_ -> {})).isEmpty();
             if (keepFormer && !left.note().equals(former)) {
                 assertThat(notesKept(at)).containsExactly(former);
             }

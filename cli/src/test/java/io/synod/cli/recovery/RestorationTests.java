@@ -11,12 +11,15 @@ import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.Progress;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ class RestorationTests {
     Path directory;
 
     private final List<String> said = new ArrayList<>();
+    private final Progress progress = new Progress(new PrintWriter(new StringWriter()), false);
 
     private DataDirectory target() {
         return DataDirectory.of(directory.resolve("data"));
@@ -58,7 +62,7 @@ class RestorationTests {
         Files.createDirectories(target().path().resolve("store.restoring/learner-3"));
 
         try (Restoration restoration = new Restoration(target(), said::add)) {
-            restoration.copy(backup, NodeType.LEARNER, "it");
+            restoration.copy(backup, NodeType.LEARNER, "it", progress);
             restoration.place(PLAN);
             restoration.succeed();
         }
@@ -73,7 +77,7 @@ class RestorationTests {
     void aDamagedBackupIsNamedAndLeavesNothing() throws IOException {
         Backup backup = backup("ab");
         try (Restoration restoration = new Restoration(target(), said::add)) {
-            assertThatThrownBy(() -> restoration.copy(backup, NodeType.LEARNER, "it"))
+            assertThatThrownBy(() -> restoration.copy(backup, NodeType.LEARNER, "it", progress))
                     .isInstanceOf(CommandFailure.class)
                     .hasMessage("it is damaged: " + FILE + " has 2 bytes instead of 3");
         }
@@ -84,7 +88,7 @@ class RestorationTests {
     void theStoresOfAClusterThatDidNotStartAreMovedOutOfTheWayEachTime() throws IOException {
         for (String aside : List.of("failed-restore", "failed-restore-2")) {
             try (Restoration restoration = new Restoration(target(), said::add)) {
-                restoration.copy(backup("abc"), NodeType.LEARNER, "it");
+                restoration.copy(backup("abc"), NodeType.LEARNER, "it", progress);
                 restoration.place(PLAN);
             }
             assertThat(target().stores()).doesNotExist();
@@ -99,7 +103,7 @@ class RestorationTests {
         target().write(new ClusterPlan("in-memory", 1, 1, 1, 0, 0, null, true));
         String before = Files.readString(target().planFile());
         try (Restoration restoration = new Restoration(target(), said::add)) {
-            restoration.copy(backup("abc"), NodeType.LEARNER, "it");
+            restoration.copy(backup("abc"), NodeType.LEARNER, "it", progress);
             restoration.place(PLAN);
         }
         assertThat(target().planFile()).hasContent(before);

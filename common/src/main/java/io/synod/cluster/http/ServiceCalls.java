@@ -271,19 +271,28 @@ public final class ServiceCalls {
     }
 
     /**
-     * Downloads the resource at a service's URL path into a new file.
+     * Gets the resource at a service's URL path, without holding it in memory.
      *
+     * @param reader is given the body if the status is 200
      * @param wait the read timeout
-     * @throws IOException if there is no response, if the status is not 200, or if the response ends early
+     * @return the answer, which has a body only if the reader did not get it
+     * @throws IOException if there is no response, or if the response ends early
      */
-    public void download(PeerAddress service, String path, Path file, Duration wait) throws IOException {
+    public Answer download(PeerAddress service, String path, BodyReader reader, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
         if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException("it answers " + connection.getResponseCode() + " to " + path);
+            return answer(connection);
         }
         try (InputStream body = connection.getInputStream()) {
-            Files.copy(body, file);
+            reader.read(body);
         }
+        return new Answer(HttpURLConnection.HTTP_OK, new byte[0]);
+    }
+
+    /** Takes the body of a download. */
+    @FunctionalInterface
+    public interface BodyReader {
+        void read(InputStream body) throws IOException;
     }
 
     /**

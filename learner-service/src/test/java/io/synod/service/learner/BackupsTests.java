@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.answer.BackupFile;
 import io.synod.answer.BackupManifest;
+import io.synod.backup.FileSum;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.StoreDamage;
@@ -30,10 +31,14 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -83,7 +88,9 @@ class BackupsTests {
     private Backups backups;
 
     private void append(long instance, int bytes) {
-        window.append(new Delivered(instance, Bytes.wrap(new byte[bytes]), List.of()), store.stored());
+        byte[] batch = new byte[bytes];
+        new SplittableRandom(instance).nextBytes(batch);
+        window.append(new Delivered(instance, Bytes.wrap(batch), List.of()), store.stored());
         store.append(window, LOG);
     }
 
@@ -155,6 +162,72 @@ class BackupsTests {
         assertRefused(409, () -> backups.take("mine"))
                 .hasMessageContainingAll(file.getFileName() + " is damaged", "another learner");
         assertThat(directory.resolve("backup")).isEmptyDirectory();
+    }
+
+    /** Returns a large file of the log that a backup has checked, by its path in the backup. */
+    private String checkedFile() throws Exception {
+        for (int instance = 2; instance <= 20; instance++) {
+            append(instance, 40_000);
+        }
+        String path = backups.take("first").files().stream().max(Comparator.comparingLong(BackupFile::bytes))
+                .orElseThrow().path();
+        Files.setLastModifiedTime(directory.resolve(path), FileTime.fromMillis(1_000));
+        append(21, 10);
+        assertThat(backups.take("first").files()).extracting(BackupFile::path).contains(path);
+        return path;
+    }
+
+    /** Flips a bit as a failing disk does, which leaves the file's time as it is. */
+    private void rot(String path) throws IOException {
+        Path file = directory.resolve(path);
+        FileTime written = Files.getLastModifiedTime(file);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.setLastModifiedTime(Files.write(file, bytes), written);
+    }
+
+    @Test
+    void aCheckedFileIsNotReadAgainAfterARestartUntilItIsFetched() throws Exception {
+        String path = checkedFile();
+        String sound = FileSum.of(directory.resolve(path)).sha256();
+        rot(path);
+        backups = new Backups("orders", 0, directory, log, store, new Checkpoints(null), Scheduler.SYSTEM);
+
+        assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
+
+        assertRefused(409, () -> backups.file("mine", path)).hasMessageContaining(path);
+        assertRefused(409, () -> backups.take("mine"));
+        assertRefused(409, () -> backups.take("mine"));
+    }
+
+    @Test
+    void aCheckedFileWithAnotherTimeIsReadAgain() throws Exception {
+        String path = checkedFile();
+        rot(path);
+        Files.setLastModifiedTime(directory.resolve(path), FileTime.fromMillis(999));
+
+        assertRefused(409, () -> backups.take("mine"));
+    }
+
+    @Test
+    void aDamagedRecordOfCheckedFilesVouchesForNothing() throws Exception {
+        String path = checkedFile();
+        String sound = FileSum.of(directory.resolve(path)).sha256();
+        Path record = directory.resolve("store/checked-files");
+        assertThat(record).content().contains(sound);
+        Files.writeString(record, Files.readString(record).replace(sound, "0".repeat(64)));
+
+        assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
+    }
+
+    @Test
+    void aFileThatIsNotOlderThanItsCopyIsReadAgain() throws Exception {
+        String path = checkedFile();
+        Files.setLastModifiedTime(directory.resolve(path), FileTime.from(Instant.now().plusSeconds(100)));
+        assertThat(backups.take("mine").instance()).isEqualTo(21);
+        rot(path);
+
+        assertRefused(409, () -> backups.take("mine"));
     }
 
     @Test

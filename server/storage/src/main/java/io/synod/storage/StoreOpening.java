@@ -1,10 +1,12 @@
 package io.synod.storage;
 
 import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
 import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.runtime.thread.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -51,7 +53,27 @@ public final class StoreOpening {
      *     was ended
      */
     public static <T> T open(Path path, Supplier<T> attempt) {
-        return open(path, attempt, DISK);
+        return open(path, StoreFiles.isOfTheSystem(path) ? () -> reported(path, attempt) : attempt, DISK);
+    }
+
+    /** The engine opens its files in one native call, so another thread must say that the start goes on. */
+    private static <T> T reported(Path path, Supplier<T> attempt) {
+        CountDownLatch ended = new CountDownLatch(1);
+        Thread.ofPlatform().daemon().name("paxos-store-opening").start(() -> {
+            long step = ProgressLog.INTERVAL.toSeconds();
+            try {
+                for (long seconds = step; !ended.await(step, TimeUnit.SECONDS); seconds += step) {
+                    log.info("The store in {} is still being opened after {} s", path, seconds);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        try {
+            return attempt.get();
+        } finally {
+            ended.countDown();
+        }
     }
 
     static <T> T open(Path path, Supplier<T> attempt, FreeSpace space) {

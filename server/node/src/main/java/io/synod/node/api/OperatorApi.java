@@ -161,9 +161,10 @@ public final class OperatorApi {
     public static final Call BACKUP = new Call("POST", "/actuator/backup", "takeBackup",
             "Take or drop a copy of a learner's data")
             .at(LEARNER).strict()
-            .describedAs("The copy is made of links while the learner goes on, and is read whole before the answer."
-                    + " It replaces a former copy of its name. Fetch its files, and then drop it. synod backup uses"
-                    + " these calls.")
+            .describedAs("The copy is made of links while the learner goes on. Before the answer, the learner reads"
+                    + " the files that no earlier backup has checked."
+                    + " The copy replaces a former copy of its name. Fetch its files, and then drop it. synod backup"
+                    + " uses these calls.")
             .curl("curl -H 'Content-Type: application/json' -d '{\"copy\":\"nightly\"}' {learner}/actuator/backup")
             .parameter(text(BODY, "copy",
                     "A name that the caller makes up for its copy: up to 64 letters, digits and hyphens."
@@ -200,6 +201,10 @@ public final class OperatorApi {
             .answer(206, "The range of the file", bytes(Call.BYTES))
             .problem(404, "There is no such copy, or it has no such file",
                     "the copy has no such file, or there is no such copy", NOT_FOUND)
+            .problem(409, "The file was damaged after an earlier backup had checked it",
+                    "part of what this learner stored cannot be read (store/engine/000010.sst differs from its"
+                            + " checksum): take the copy of another learner",
+                    DAMAGED)
             .problem(416, "The range begins after the last byte, as when a finished download is resumed",
                     "the range begins after the last byte; the file has 232 bytes", BAD_REQUEST)
             .handledBy(served -> new BackupHandlers(served.learner().backups())::file);

@@ -7,6 +7,7 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamCopies;
@@ -183,10 +184,13 @@ final class Eraser implements AutoCloseable {
         List<Delivered> group = new ArrayList<>();
         long bytes = 0;
         long count = 0;
+        ProgressLog progress = new ProgressLog(logger, scheduler::nanoTime);
         for (long instance = copies.previous(); instance >= log.first(); instance = copies.previous()) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
+            progress.report("An erasure has rewritten {} instances, and has come to instance {} on its way back to {}",
+                    count, instance, log.first());
             Delivered stored = log.unmasked(instance);
             if (stored == null && instance >= log.first()) {
                 throw new IOException("instance " + instance + " cannot be read, since the store is closed");

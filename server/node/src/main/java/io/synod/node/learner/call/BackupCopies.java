@@ -1,5 +1,6 @@
 package io.synod.node.learner.call;
 
+import io.synod.backup.FileSum;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,8 @@ final class BackupCopies {
     /** For each copy, the instance up to which erasures had been carried out when the copy was begun. */
     private final Map<String, Long> erasedThrough = new HashMap<>();
 
+    /** For each copy, the files whose checksums come from an earlier backup. */
+    private final Map<String, Map<Path, FileSum>> unread = new HashMap<>();
     private final Set<String> locked = new HashSet<>();
 
     /** @param area the directory for the copies; the files that an earlier process left there are deleted */
@@ -93,11 +96,22 @@ final class BackupCopies {
         return directory(name);
     }
 
+    /** Notes the files of a copy that were listed without being read. */
+    synchronized void noteUnread(String name, Map<Path, FileSum> files) {
+        unread.put(name, files);
+    }
+
+    /** Returns the listed checksum of a file that was not read for its copy; null for any other file. */
+    synchronized @Nullable FileSum unread(String name, Path file) {
+        return unread.getOrDefault(name, Map.of()).get(file);
+    }
+
     /** Deletes a copy, if it is there. */
     synchronized void drop(String name) throws IOException {
         StoreFiles.deleteTree(directory(name));
         usedNanos.remove(name);
         erasedThrough.remove(name);
+        unread.remove(name);
     }
 
     /**

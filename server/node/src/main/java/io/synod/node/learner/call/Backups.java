@@ -6,6 +6,7 @@ import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.FileSum;
 import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.CopyCheck;
@@ -14,15 +15,14 @@ import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.problem.ProblemException;
 import io.synod.runtime.thread.Scheduler;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,18 +38,21 @@ public final class Backups {
      */
     public static final long UNNAMED_READ_BYTES_MAX = 128L << 20;
 
+    /** A caller waits ten seconds for the first byte of a file, so a larger file is left to the caller's own check. */
+    private static final long REREAD_BYTES_MAX = 128L << 20;
     private static final Duration FLUSH_MAX = Duration.ofSeconds(10);
     private static final Duration ERASURE_MAX = Duration.ofSeconds(20);
     private static final Duration ERASURE_POLL = Duration.ofMillis(10);
 
     private static final Logger logger = Logger.of(Backups.class);
 
-    /** A copy on the disk, and the last instance that was durable before it was taken. */
-    private record Taken(Path directory, long stored) {}
+    /** A copy on the disk, the last instance that was durable before it, and the file system's time at its start. */
+    private record Taken(Path directory, long stored, FileTime begun) {}
 
     private final String cluster;
     private final int learner;
     private final BackupCopies copies;
+    private final CheckedFiles checked;
     private final DeliveredLog log;
     private final LearnerStore store;
     private final Checkpoints checkpoints;
@@ -66,6 +69,7 @@ public final class Backups {
         this.cluster = cluster;
         this.learner = learner;
         this.copies = new BackupCopies(directory.resolve("backup"), scheduler::nanoTime);
+        this.checked = new CheckedFiles(directory.resolve(BackupLayout.STORE));
         this.log = log;
         this.store = store;
         this.checkpoints = checkpoints;
@@ -73,7 +77,7 @@ public final class Backups {
 
     /**
      * Takes a copy, replacing any former copy of the same name. The copy is made of links while the learner goes on,
-     * and is then read whole.
+     * and then the files are read that no earlier backup has checked.
      *
      * @param name up to 64 letters, digits and hyphens; empty for the shared copy
      * @throws ProblemException if the name is wrong, or if this learner has nothing sound to give
@@ -160,32 +164,42 @@ public final class Backups {
 
     private synchronized Taken link(String name, DurableLearnerStore durable) throws IOException {
         Path directory = copies.begin(name, log::erasedThrough);
+        FileTime begun = Files.getLastModifiedTime(directory);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
         checkpoints.linkForBackup(Files.createDirectory(directory.resolve(BackupLayout.CHECKPOINTS)), log.first());
         long stored = durable.stored();
         durable.copyTo(directory.resolve(BackupLayout.STORE));
-        return new Taken(directory, stored);
+        return new Taken(directory, stored, begun);
     }
 
     private BackupManifest describe(String name, Taken copy, LogEngine engine) throws IOException {
         boolean named = !name.isEmpty();
-        List<BackupFile> files = files(copy.directory(), named);
-        if (!named && files.stream().mapToLong(BackupFile::bytes).sum() > UNNAMED_READ_BYTES_MAX) {
+        CopyListing files = new CopyListing(copy.directory(), named ? checked.read() : Map.of(),
+                new ProgressLog(logger, scheduler::nanoTime));
+        if (!named && files.newBytes() > UNNAMED_READ_BYTES_MAX) {
             logger.warn("A backup gets a copy that was not checked, since its caller would not wait for that:"
                     + " upgrade the command line");
-            return described(0, copy.stored(), files);
+            return described(0, copy.stored(), files.list());
         }
+        CopyCheck.Held held;
         try {
-            CopyCheck.Held held = CopyCheck.read(copy.directory(), engine);
-            return described(held.first(), held.last(), files);
+            held = CopyCheck.read(copy.directory(), engine, file -> !named || files.sumIfNew(file));
         } catch (IOException e) {
             drop(name);
-            logger.error("A backup was refused, since part of what this learner stored cannot be read: {}",
-                    e.getMessage());
-            throw ProblemException.conflict(ProblemType.DAMAGED,
-                    "part of what this learner stored cannot be read (" + e.getMessage()
-                            + "): take the copy of another learner");
+            throw damaged(String.valueOf(e.getMessage()));
         }
+        if (named) {
+            files.sumRest();
+            checked.write(files.checkedBefore(copy.begun()));
+            copies.noteUnread(name, files.unread());
+        }
+        return described(held.first(), held.last(), files.list());
+    }
+
+    private static ProblemException damaged(String what) {
+        logger.error("A backup was refused, since part of what this learner stored cannot be read: {}", what);
+        return ProblemException.conflict(ProblemType.DAMAGED,
+                "part of what this learner stored cannot be read (" + what + "): take the copy of another learner");
     }
 
     private BackupManifest described(long first, long last, List<BackupFile> files) {
@@ -193,19 +207,11 @@ public final class Backups {
                 log.continuedAfter(last).toString(), files);
     }
 
-    private static List<BackupFile> files(Path directory, boolean withChecksums) throws IOException {
-        List<BackupFile> files = new ArrayList<>();
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                // The caller may run on another system than this node.
-                String path = directory.relativize(file).toString().replace(File.separatorChar, '/');
-                files.add(new BackupFile(path, Files.size(file), withChecksums ? FileSum.of(file).sha256() : null));
-            }
-        }
-        return files;
-    }
-
-    /** Returns a file of a copy, by its path as it was listed; null if the copy has no such file. */
+    /**
+     * Returns a file of a copy, by its path as it was listed; null if the copy has no such file.
+     *
+     * @throws ProblemException if the file was damaged after an earlier backup had checked it
+     */
     public @Nullable Path file(String name, String path) {
         Path directory = copies.use(name);
         if (directory == null) {
@@ -213,7 +219,17 @@ public final class Backups {
         }
         try {
             Path file = directory.resolve(path).normalize();
-            return file.startsWith(directory) && Files.isRegularFile(file) ? file : null;
+            if (!file.startsWith(directory) || !Files.isRegularFile(file)) {
+                return null;
+            }
+            FileSum listed = copies.unread(name, file);
+            String difference = listed == null || listed.bytes() > REREAD_BYTES_MAX ? "" : listed.difference(file);
+            if (!difference.isEmpty()) {
+                String damaged = CopyListing.nameOf(directory, file);
+                checked.forget(damaged);
+                throw damaged(damaged + " " + difference);
+            }
+            return file;
         } catch (InvalidPathException e) {
             return null;
         }

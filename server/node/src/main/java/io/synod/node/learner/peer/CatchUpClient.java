@@ -8,6 +8,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.learner.view.CatchUpProgress;
 import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.loop.Loop;
@@ -39,6 +40,7 @@ public final class CatchUpClient {
     private volatile boolean running;
     private volatile boolean busy;
     private boolean failureTold;
+    private ProgressLog taken;
     private final HedgedCalls probes;
     /** Is true once it is known which peers answer, until the learner has caught up. */
     private boolean hasProbed;
@@ -50,6 +52,7 @@ public final class CatchUpClient {
         this.loop = loop;
         this.calls = calls;
         this.scheduler = calls.scheduler();
+        this.taken = new ProgressLog(log, scheduler::nanoTime);
         this.probes = new HedgedCalls(scheduler);
         this.thread = scheduler.newThread("paxos-catch-up", this::run);
     }
@@ -92,6 +95,7 @@ public final class CatchUpClient {
                     busy = false;
                     hasProbed = false;
                     scheduler.park(Long.MAX_VALUE);
+                    taken = new ProgressLog(log, scheduler::nanoTime);
                 }
             }
         } catch (InterruptedException e) {
@@ -162,6 +166,8 @@ public final class CatchUpClient {
                     (nowNanos, effects) -> learner.learn(logId, first, batches, nowNanos, effects), LOOP_NANOS_MAX);
             switch (PartVerdict.of(learned, first, batches.size())) {
                 case TAKEN -> {
+                    taken.report("Catching up from other learners has reached instance {} of {}", learned.next() - 1,
+                            learned.known());
                     return;
                 }
                 case AGAIN -> rest(PartVerdict.ROOM_WAIT_NANOS);

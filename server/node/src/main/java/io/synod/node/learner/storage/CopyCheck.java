@@ -11,14 +11,14 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Continuation;
-import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
- * Reads a whole copy of a learner's data directory without changing it. A learner finds damage in its store only when
+ * Reads a copy of a learner's data directory without changing it. A learner finds damage in its store only when
  * it reads the damaged record, so an unread copy may lack values.
  */
 public final class CopyCheck {
@@ -34,6 +34,13 @@ public final class CopyCheck {
      */
     public record Held(LogId log, long first, long last) {}
 
+    /** Chooses the checkpoints and the files of the log that a check reads. */
+    @FunctionalInterface
+    public interface Choice {
+        /** Is asked just before the file would be read, so that the caller can share that read of the disk. */
+        boolean includes(Path file) throws IOException;
+    }
+
     private CopyCheck() {}
 
     /**
@@ -43,8 +50,15 @@ public final class CopyCheck {
      * @throws IOException if something is missing or damaged
      */
     public static Held read(Path directory, LogEngine engine) throws IOException {
+        return read(directory, engine, file -> true);
+    }
+
+    /** Reads a copy as the method above does, except for the files that are not chosen. */
+    public static Held read(Path directory, LogEngine engine, Choice choice) throws IOException {
         for (Path checkpoint : CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY))) {
-            CheckpointFiles.requireReadable(checkpoint);
+            if (choice.includes(checkpoint)) {
+                CheckpointFiles.requireReadable(checkpoint);
+            }
         }
         var unused = RetentionFiles.checked(directory);
         try (LogTable table = open(directory, engine)) {
@@ -53,10 +67,33 @@ public final class CopyCheck {
             if (!fault.isEmpty()) {
                 throw new IOException(fault);
             }
-            table.requireReadable(loaded.first(), loaded.last());
+            readInstances(table, loaded, engine.files(engineIn(directory), identityIn(directory)), choice);
             return new Held(loaded.logId(), loaded.first(), loaded.last());
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new IOException("a record cannot be understood: " + e, e);
+        }
+    }
+
+    /** Reads the instances of the chosen files, and those that no file has, so that a gap is always found. */
+    private static void readInstances(LogTable table, LogTable.Loaded loaded, List<LogFile> files, Choice choice)
+            throws IOException {
+        long covered = loaded.first() - 1;
+        long read = covered;
+        for (LogFile file : files) {
+            long last = Math.min(file.last(), loaded.last());
+            readRange(table, covered + 1, Math.min(file.first() - 1, last));
+            covered = Math.max(covered, last);
+            if (choice.includes(file.path())) {
+                readRange(table, Math.max(file.first(), read + 1), last);
+                read = Math.max(read, last);
+            }
+        }
+        readRange(table, covered + 1, loaded.last());
+    }
+
+    private static void readRange(LogTable table, long first, long last) throws IOException {
+        if (first <= last) {
+            table.requireReadable(first, last);
         }
     }
 
@@ -119,9 +156,15 @@ public final class CopyCheck {
     }
 
     private static LogTable open(Path directory, LogEngine engine) throws IOException {
-        Path store = directory.resolve(BackupLayout.STORE);
-        return engine.openToRead(store.resolve("engine"),
-                StoreIdentity.read(store.resolve(StoreDirectory.IDENTITY)));
+        return engine.openToRead(engineIn(directory), identityIn(directory));
+    }
+
+    private static Path engineIn(Path directory) {
+        return directory.resolve(BackupLayout.STORE).resolve("engine");
+    }
+
+    private static StoreIdentity identityIn(Path directory) throws IOException {
+        return StoreIdentity.read(directory.resolve(BackupLayout.IDENTITY));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Makes and opens the {@link LogTable} of a learner's store. Tests and the simulation have engines of their own. */
 public interface LogEngine {
@@ -25,6 +26,11 @@ public interface LogEngine {
         public LogTable openToRead(Path directory, StoreIdentity identity) throws IOException {
             return RocksLogTable.openToRead(directory, identity);
         }
+
+        @Override
+        public List<LogFile> files(Path directory, StoreIdentity identity) throws IOException {
+            return LogFile.ofRocks(directory, identity);
+        }
     };
 
     /** Creates an empty table in a directory that does not exist. */
@@ -35,6 +41,14 @@ public interface LogEngine {
 
     /** Opens a table that nobody uses, and changes none of its files. */
     LogTable openToRead(Path directory, StoreIdentity identity) throws IOException;
+
+    /**
+     * Lists the files of a table that nobody uses, in the order of their first instances. Each backup checks the
+     * instances that no listed file has.
+     */
+    default List<LogFile> files(Path directory, StoreIdentity identity) throws IOException {
+        return List.of();
+    }
 
     /** Returns the free bytes on the disk of a directory, which need not exist yet. */
     default long freeBytes(Path directory) throws IOException {
