@@ -44,8 +44,8 @@ public final class StreamClearance {
      * @param append null for labeled values
      * @param present the log that the client's node is in
      */
-    public @Nullable LogId logFor(@Nullable EncodedAppend append, LogId present, long nowNanos) {
-        return hasStreams(present) ? trustedLog(append, present, nowNanos) : null;
+    public @Nullable LogId logFor(@Nullable EncodedAppend append, LogId present, ReadEnd read, long nowNanos) {
+        return hasStreams(present) ? trustedLog(append, present, read, nowNanos) : null;
     }
 
     boolean hasStreams(LogId present) {
@@ -54,7 +54,7 @@ public final class StreamClearance {
 
     /** Returns the log in which an append's positions are valid; null if a learner must say (rules T11, T13). */
     @Nullable
-    LogId trustedLog(@Nullable EncodedAppend append, LogId present, long nowNanos) {
+    LogId trustedLog(@Nullable EncodedAppend append, LogId present, ReadEnd read, long nowNanos) {
         if (append == null) {
             return LogId.UNKNOWN;
         }
@@ -65,8 +65,8 @@ public final class StreamClearance {
         if (append.append().positions().isEmpty()) {
             return append.log();
         }
-        return present.isKnown() && present.equals(seenIn) && rules.hasReached(append.append(), seenUpTo) ? present
-                : null;
+        long next = Math.max(present.equals(seenIn) ? seenUpTo : 0, rules.readUpTo(read, present));
+        return present.isKnown() && rules.hasReached(append.append(), next) ? present : null;
     }
 
     StreamClearance withStreamsIn(LogId log) {

@@ -153,7 +153,7 @@ public final class SubmissionMachine {
 
     private void clearPositions(Object caller, @Nullable EncodedAppend append) {
         noteSeen();
-        LogId trusted = clearance.trustedLog(append, presentLog.get(), inputNanos);
+        LogId trusted = clearance.trustedLog(append, presentLog.get(), ReadEnd.NONE, inputNanos);
         if (trusted != null) {
             effects.addLast(new SubmissionEffect.Cleared(caller, trusted));
         } else {
@@ -223,7 +223,9 @@ public final class SubmissionMachine {
 
     private void onValuesEnded(Object caller, int first, int count, ValueOutcome outcome) {
         if (caller instanceof AppendAttempts.Attempt attempt) {
-            if (outcome instanceof ValueOutcome.Decided) {
+            // An append that has failed a condition was decided too, so the client's log is alive.
+            if (outcome instanceof ValueOutcome.Decided
+                    || outcome instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT) {
                 clearance = clearance.withAppendDecidedAt(inputNanos);
                 noteSeen();
             }

@@ -100,4 +100,12 @@ class SubmissionRules {
     boolean hasReached(AtomicAppend append, long next) {
         return append.positionBeyond(next) == null;
     }
+
+    /**
+     * Returns the instance before which reads have shown the present log to be decided; 0 if they show nothing. A
+     * former log may have been longer than the present one is (rule T13).
+     */
+    long readUpTo(ReadEnd read, LogId present) {
+        return read.log().equals(present) ? read.next() : 0;
+    }
 }

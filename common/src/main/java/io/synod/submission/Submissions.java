@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -135,6 +136,7 @@ public final class Submissions implements OutputSink {
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicReference<ReadEnd> readEnd = new AtomicReference<>(ReadEnd.NONE);
     private volatile StreamClearance clearance;
     private volatile LongConsumer latencyNanos = nanos -> {};
 
@@ -231,7 +233,7 @@ public final class Submissions implements OutputSink {
      * <p>The first call asks the learners whether they support streams, as does the first call after the log has
      * changed. If the caller names a {@code log}, a learner is also asked whether that is still the cluster's log. This
      * question is skipped if the client writes to that log and one of its appends was decided in the last two seconds.
-     * A learner is always asked about a position that the client has not seen the log reach.
+     * A learner is always asked about a position that neither the client nor {@linkplain #onRead a read} has reached.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} means the present log
@@ -259,9 +261,17 @@ public final class Submissions implements OutputSink {
         var unused = clear(null);
     }
 
+    /**
+     * Notes that a learner has served a log before an instance, so that no learner is asked whether the positions up to
+     * there exist (rule T13). The learner may lag, or belong to a former log. The call does not block.
+     */
+    public void onRead(LogId log, long nextInstance) {
+        readEnd.accumulateAndGet(new ReadEnd(log, nextInstance), ReadEnd::then);
+    }
+
     /** Returns the log in which the append's positions are valid. */
     private LogId clear(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
-        LogId covered = clearance.logFor(append, presentLog.get(), System.nanoTime());
+        LogId covered = clearance.logFor(append, presentLog.get(), readEnd.get(), System.nanoTime());
         if (covered != null) {
             return covered;
         }

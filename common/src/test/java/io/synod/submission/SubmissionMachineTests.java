@@ -326,10 +326,11 @@ class SubmissionMachineTests {
     void t11PositionsAreTrustedOnlyInThePresentLogAndSoonAfterADecidedAppend() {
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
         StreamClearance clearance = machine.clearance();
-        assertThat(clearance.logFor(append(null), LOG, SubmissionRules.FRESH_NANOS - 1)).isEqualTo(LOG);
-        assertThat(clearance.logFor(append(null), LOG, SubmissionRules.FRESH_NANOS)).isNull();
-        assertThat(clearance.logFor(append(null).in(new LogId(8)), LOG, 0)).isNull();
-        assertThat(clearance.logFor(append(null).in(LogId.UNKNOWN), LOG, SubmissionRules.FRESH_NANOS)).isEqualTo(LOG);
+        assertThat(clearance.logFor(append(null), LOG, ReadEnd.NONE, SubmissionRules.FRESH_NANOS - 1)).isEqualTo(LOG);
+        assertThat(clearance.logFor(append(null), LOG, ReadEnd.NONE, SubmissionRules.FRESH_NANOS)).isNull();
+        assertThat(clearance.logFor(append(null).in(new LogId(8)), LOG, ReadEnd.NONE, 0)).isNull();
+        assertThat(clearance.logFor(append(null).in(LogId.UNKNOWN), LOG, ReadEnd.NONE, SubmissionRules.FRESH_NANOS))
+                .isEqualTo(LOG);
     }
 
     @Test

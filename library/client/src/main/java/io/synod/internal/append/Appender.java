@@ -149,6 +149,11 @@ public final class Appender implements AutoCloseable {
         }, outcome);
     }
 
+    /** See {@link Submissions#onRead}. */
+    public void onRead(LogId log, long nextInstance) {
+        submissions.onRead(log, nextInstance);
+    }
+
     /** See {@link Submissions#requireStreams}. */
     public void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
         submissions.requireStreams();
