@@ -122,6 +122,10 @@ public final class MembersCommand implements Callable<Integer> {
         // The file of a cluster on this host has just been changed with the members.
         Roster roster = cluster.isRemote() ? calls.roster() : Roster.find(cluster.read(), cluster.calls(file));
         progress.clear();
+        String catchingUp = MembersCalls.catchingUp(roster);
+        if (!catchingUp.isEmpty()) {
+            progress.line(catchingUp + "'synod status' shows the progress");
+        }
         Path elsewhere = cluster.file();
         if (action != null && action != Action.lead && elsewhere != null) {
             Site.follow(elsewhere, roster, progress::line);

@@ -32,6 +32,7 @@ public final class MembersCalls {
     /** A survey waits for members that hang, so a short wait makes none. */
     private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(5);
     private static final long LOOK_MILLIS = 100;
+    private static final long CLOSE_INSTANCES = 1_000;
     private static final int CONFLICT = 409;
     private static final int GATEWAY_TIMEOUT = 504;
     private static final List<Integer> REFUSED = List.of(401, 403, CONFLICT);
@@ -265,11 +266,12 @@ public final class MembersCalls {
         return view != null && view.leads() && waitsFor(view).isEmpty();
     }
 
-    /** Says how far the learners have come that lack more than a hundredth of the log. */
-    private String catchingUp() {
-        List<NodeResponse> learners = Roster.find(cluster, calls).with(RoleType.LEARNER);
+    /** Returns a clause with a semicolon for each learner that lacks over a hundredth of the log, and is not close. */
+    public static String catchingUp(Roster roster) {
+        List<NodeResponse> learners = roster.with(RoleType.LEARNER);
         long last = learners.stream().mapToLong(NodeResponse::delivered).max().orElse(0);
-        return learners.stream().filter(one -> one.delivered() >= 0 && one.delivered() < last - last / 100)
+        long close = last - Math.max(CLOSE_INSTANCES, last / 100);
+        return learners.stream().filter(one -> one.delivered() >= 0 && one.delivered() < close)
                 .map(one -> one.node() + " has reached instance " + one.delivered() + " of " + last + "; ")
                 .collect(Collectors.joining());
     }
@@ -288,7 +290,7 @@ public final class MembersCalls {
             }
             requireTimeLeft(number, waitsFor);
             if (System.nanoTime() - surveyedNanos > SURVEY_INTERVAL.toNanos()) {
-                catchingUp = catchingUp();
+                catchingUp = catchingUp(Roster.find(cluster, calls));
                 surveyedNanos = System.nanoTime();
             }
             progress.accept(catchingUp + waitsFor);

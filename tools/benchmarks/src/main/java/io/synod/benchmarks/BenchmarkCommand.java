@@ -19,6 +19,7 @@ import io.synod.benchmarks.reading.SubscribersBenchmark;
 import io.synod.benchmarks.stalls.StallsBenchmark;
 import io.synod.benchmarks.storage.ErasureBenchmark;
 import io.synod.benchmarks.storage.RecoverBenchmark;
+import io.synod.benchmarks.storage.ScaleBenchmark;
 import io.synod.benchmarks.storage.SnapshotsBenchmark;
 import io.synod.benchmarks.storage.StoreRecoveryBenchmark;
 import io.synod.cli.shared.CommandFailure;
@@ -50,7 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class,
-                StallsBenchmark.class, IdleBenchmark.class
+                ScaleBenchmark.class, StallsBenchmark.class, IdleBenchmark.class
         })
 public final class BenchmarkCommand {
 
