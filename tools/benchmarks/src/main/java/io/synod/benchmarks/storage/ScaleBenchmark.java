@@ -173,6 +173,9 @@ public final class ScaleBenchmark extends TestbedBenchmark {
         if (learner(cluster, REPLICA).values() != values) {
             throw new IOException("the restored log has another number of values than " + values);
         }
+        long begunNanos = System.nanoTime();
+        await("the index", () -> isIndexed(cluster));
+        report("index after the restore, s", "%.1f", secondsSince(begunNanos));
         Testbed.delete(backup);
     }
 

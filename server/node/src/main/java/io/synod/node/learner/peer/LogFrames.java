@@ -57,8 +57,8 @@ public final class LogFrames {
             throw new IOException("a frame of instance " + named + " and " + length + " bytes came where instance "
                     + instance + " was due");
         }
-        byte[] bytes = in.readNBytes(length);
-        if (bytes.length < length) {
+        byte[] bytes = new byte[length];
+        if (in.readNBytes(bytes, 0, length) < length) {
             throw new EOFException("instance " + instance + " was cut off");
         }
         Bytes batch = Bytes.wrap(bytes);

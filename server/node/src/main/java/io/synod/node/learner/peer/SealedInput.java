@@ -58,8 +58,8 @@ final class SealedInput extends InputStream {
     }
 
     private byte[] whole(int length) throws IOException {
-        byte[] bytes = in.readNBytes(length);
-        if (bytes.length < length) {
+        byte[] bytes = new byte[length];
+        if (in.readNBytes(bytes, 0, length) < length) {
             throw new EOFException("the received data was cut off");
         }
         return bytes;
