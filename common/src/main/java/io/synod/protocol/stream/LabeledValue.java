@@ -151,6 +151,16 @@ public record LabeledValue(Bytes whole, int headersAt) {
         return names;
     }
 
+    /** A reader of a stream asks this of every value in a batch, so it makes no list of the names. */
+    boolean hasStream(StreamFilter.Pattern pattern) {
+        for (int at = MARK_BYTES + 1; at < headersAt; at += 1 + unsigned(whole, at)) {
+            if (pattern.matches(whole.slice(at + 1, unsigned(whole, at)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public Labels labels() {
         Map<String, String> headers = new LinkedHashMap<>();
         int at = headersAt + Short.BYTES;

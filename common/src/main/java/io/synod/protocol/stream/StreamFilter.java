@@ -46,11 +46,9 @@ public record StreamFilter(List<StreamFilter.Pattern> patterns) {
      */
     public boolean matches(@Nullable LabeledValue value) {
         if (value != null) {
-            for (Bytes stream : value.streams()) {
-                for (Pattern pattern : patterns) {
-                    if (pattern.matches(stream)) {
-                        return true;
-                    }
+            for (int i = 0; i < patterns.size(); i++) {
+                if (value.hasStream(patterns.get(i))) {
+                    return true;
                 }
             }
         }

@@ -6,6 +6,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -72,9 +73,10 @@ final class IndexTable implements AutoCloseable {
             return instance >= from && instance < end;
         }
 
-        /** Returns the first candidate from an instance on, or the end. */
+        /** Returns the first candidate from an instance on, or the end; the instance itself if it is not covered. */
         long firstFrom(long instance) {
-            return Math.min(end, Objects.requireNonNullElse(instances.ceiling(instance), end));
+            return covers(instance) ? Math.min(end, Objects.requireNonNullElse(instances.ceiling(instance), end))
+                    : instance;
         }
     }
 
@@ -245,22 +247,53 @@ final class IndexTable implements AutoCloseable {
         try (Cursor cursor = engine.cursor()) {
             long complete = hasDamaged ? gather(cursor, DAMAGED, from, end, instances) : end;
             for (StreamFilter.Pattern pattern : filter.patterns()) {
-                complete = gather(cursor, pattern, from, complete, instances);
+                complete = pattern.isPrefix() ? gatherPrefix(cursor, pattern.name(), from, complete, instances)
+                        : gather(cursor, pattern, from, complete, instances);
             }
             return new Candidates(from, complete, instances);
         }
     }
 
-    /** Adds the next instances of a pattern before an end, and returns the instance before which none is missing. */
+    /**
+     * As {@link #gather}, for a prefix. Its entries are not in the order of instances, so one pass takes all that the
+     * next segment with any has.
+     */
+    private long gatherPrefix(Cursor cursor, Bytes prefix, long from, long end, Set<Long> instances)
+            throws IOException {
+        List<Long> found = new ArrayList<>();
+        for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {
+            if (segment >= end || !found.isEmpty()) {
+                return Math.min(segment, end);
+            }
+            byte[] start = start(segment, prefix, 0).array();
+            cursor.seek(start);
+            int left = PREFIX_ENTRIES_MAX;
+            for (long at = instanceAt(cursor, start); at != 0; cursor.next(), at = instanceAt(cursor, start)) {
+                if (--left == 0) {
+                    instances.add(Math.max(from, segment));
+                    return Math.min(end, Math.max(from, segment) + 1);
+                }
+                if (at >= from && at < end) {
+                    found.add(at);
+                }
+            }
+            instances.addAll(found);
+        }
+        return end;
+    }
+
+    /** Adds the next instances of a name before an end, and returns the instance before which none is missing. */
     private long gather(Cursor cursor, StreamFilter.Pattern pattern, long from, long end, Set<Long> instances)
             throws IOException {
-        // A step to the next entry of a name costs far less than a seek. The entries of a prefix are not in the order
-        // of instances.
-        int left = pattern.isPrefix() ? 1 : CANDIDATES_MAX;
+        // A step to the next entry of a name costs far less than a seek.
+        int left = CANDIDATES_MAX;
         for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {
             byte[] start = start(segment, pattern.name(), 1).array();
-            long found = segment >= end ? end : search(cursor, segment, pattern, Math.max(from, segment), true);
-            for (; found != 0; found = instanceAt(cursor, start)) {
+            if (segment >= end) {
+                break;
+            }
+            cursor.seek(entry(segment, pattern.name(), from));
+            for (long found = instanceAt(cursor, start); found != 0; found = instanceAt(cursor, start)) {
                 if (found >= end) {
                     return end;
                 }
@@ -322,7 +355,7 @@ final class IndexTable implements AutoCloseable {
         try (Cursor cursor = engine.cursor()) {
             long end = instance;
             for (long segment : segments.headSet(instance, true).descendingSet()) {
-                long found = search(cursor, segment, pattern, end, false);
+                long found = lastIn(cursor, segment, pattern, end);
                 if (found != 0) {
                     return found;
                 }
@@ -332,23 +365,18 @@ final class IndexTable implements AutoCloseable {
         return 0;
     }
 
-    /** Returns the nearest instance of a segment that may match, from one on in a direction; 0 if there is none. */
-    private static long search(Cursor cursor, long segment, StreamFilter.Pattern pattern, long instance,
-            boolean forwards) throws IOException {
+    /** Returns the last instance of a segment up to one that may match; 0 if there is none. */
+    private static long lastIn(Cursor cursor, long segment, StreamFilter.Pattern pattern, long instance)
+            throws IOException {
         byte[] start = start(segment, pattern.name(), pattern.isPrefix() ? 0 : 1).array();
         if (pattern.isPrefix()) {
-            return searchAll(cursor, start, instance, forwards);
+            return lastOfPrefix(cursor, start, instance);
         }
-        if (forwards) {
-            cursor.seek(entry(segment, pattern.name(), instance));
-        } else {
-            cursor.seekForPrev(entry(segment, pattern.name(), instance));
-        }
+        cursor.seekForPrev(entry(segment, pattern.name(), instance));
         return instanceAt(cursor, start);
     }
 
-    private static long searchAll(Cursor cursor, byte[] start, long instance, boolean forwards)
-            throws IOException {
+    private static long lastOfPrefix(Cursor cursor, byte[] start, long instance) throws IOException {
         long nearest = 0;
         cursor.seek(start);
         for (int left = PREFIX_ENTRIES_MAX; left > 0; left--, cursor.next()) {
@@ -356,8 +384,7 @@ final class IndexTable implements AutoCloseable {
             if (found == 0) {
                 return nearest;
             }
-            if (forwards ? found >= instance && (nearest == 0 || found < nearest)
-                    : found <= instance && found > nearest) {
+            if (found <= instance && found > nearest) {
                 nearest = found;
             }
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
+import org.rocksdb.CompressionType;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
@@ -83,7 +84,8 @@ final class RocksIndexEngine implements IndexEngine {
         options = new Options().setCreateIfMissing(true).setWriteBufferSize(MEMTABLE_BYTES).setMaxOpenFiles(128)
                 .setKeepLogFileNum(1)
                 .setInfoLogLevel(InfoLogLevel.ERROR_LEVEL).setStatsDumpPeriodSec(0)
-                .setTargetFileSizeBase(MEMTABLE_BYTES / 2)
+                .setTargetFileSizeBase(2 * MEMTABLE_BYTES).setTableCacheNumshardbits(0)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setTableFormatConfig(
                         EngineVersion.portableTables().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
                                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));

@@ -9,7 +9,6 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,15 +48,10 @@ public final class StreamIndex implements AutoCloseable {
     private static final int STEP_INSTANCES = 128;
     private static final long STEP_BYTES = 512 << 10;
 
-    /** A segment has about so many entries, times the number of segments. So a long log has few of them. */
+    /** A segment has about so many entries or instances, times {@link #segmentFactor}. */
     private static final long SEGMENT_ENTRIES = 500_000;
 
     private static final long SEGMENT_INSTANCES = 1_000_000;
-
-    /**
-     * A reader of a prefix asks the index only after so many instances without a value for it, and again after as many.
-     */
-    private static final int PREFIX_MISSES_MAX = 64;
 
     /** What lies between a position and the log's end. */
     public record Distance(long values, long bytes) {}
@@ -74,6 +69,7 @@ public final class StreamIndex implements AutoCloseable {
 
     private volatile @Nullable IndexTable table;
     private volatile IndexTable.@Nullable Progress progress;
+    private volatile @Nullable RecentStreams recent;
     private volatile boolean closed;
     private volatile boolean isDamaged;
     private long segmentStart;
@@ -166,8 +162,12 @@ public final class StreamIndex implements AutoCloseable {
     private IndexTable.Progress step(IndexTable opened, IndexTable.Progress from) throws IOException {
         long instance = from.end().instance();
         long entries = from.entries();
-        if (opened.segmentCount() == 0 || entries >= SEGMENT_ENTRIES * opened.segmentCount()
-                || instance - segmentStart >= SEGMENT_INSTANCES * opened.segmentCount()) {
+        RecentStreams newest = Objects.requireNonNullElseGet(recent,
+                () -> new RecentStreams(log, from.end().instance()));
+        recent = newest;
+        long factor = segmentFactor(opened.segmentCount(), log.first() > from.first());
+        if (opened.segmentCount() == 0 || entries >= SEGMENT_ENTRIES * factor
+                || instance - segmentStart >= SEGMENT_INSTANCES * factor) {
             opened.beginSegment(instance);
             segmentStart = instance;
             entries = 0;
@@ -186,7 +186,7 @@ public final class StreamIndex implements AutoCloseable {
             if (delivered == null) {
                 break;
             }
-            entries += add(delivered, opened);
+            entries += add(delivered, opened, newest);
             values += delivered.values();
             bytes += delivered.batch().length();
         }
@@ -201,6 +201,14 @@ public final class StreamIndex implements AutoCloseable {
         return next;
     }
 
+    /**
+     * A read seeks in each segment, and only retention gains from small ones. So each segment is four times as large as
+     * the previous one until the log is first cut.
+     */
+    private static long segmentFactor(int segments, boolean isCut) {
+        return isCut ? segments : 1L << (2 * Math.clamp(segments - 1L, 0, 4));
+    }
+
     private @Nullable Delivered readOrNull(long instance) {
         try {
             return log.get(instance);
@@ -209,9 +217,10 @@ public final class StreamIndex implements AutoCloseable {
         }
     }
 
-    private static int add(Delivered delivered, IndexTable opened) throws IOException {
-        Collection<StreamEnd> streams = StreamEnd.allIn(delivered).values();
-        for (StreamEnd stream : streams) {
+    private static int add(Delivered delivered, IndexTable opened, RecentStreams newest) throws IOException {
+        Map<Bytes, StreamEnd> streams = StreamEnd.allIn(delivered);
+        newest.add(delivered.instance(), streams.keySet());
+        for (StreamEnd stream : streams.values()) {
             opened.add(stream);
         }
         for (Bytes stream : StreamCopies.undeliveredIn(delivered)) {
@@ -226,6 +235,7 @@ public final class StreamIndex implements AutoCloseable {
             IndexTable opened = table;
             table = null;
             progress = null;
+            recent = null;
             if (opened != null) {
                 opened.close();
             }
@@ -351,57 +361,29 @@ public final class StreamIndex implements AutoCloseable {
             return Selection.ALL;
         }
         start();
-        return new Selected(filter);
+        return new IndexedSelection(this, log, filter);
     }
 
-    private final class Selected implements Selection {
-
-        private final StreamFilter filter;
-        private final int missesMax;
-        private int inVain;
-        private IndexTable.Candidates candidates = IndexTable.Candidates.NONE;
-        private LogId candidatesOf = LogId.UNKNOWN;
-
-        Selected(StreamFilter filter) {
-            this.filter = filter;
-            this.missesMax =
-                    filter.patterns().stream().anyMatch(StreamFilter.Pattern::isPrefix) ? PREFIX_MISSES_MAX : 0;
-            this.inVain = missesMax;
+    /** Returns what memory knows about a filter without prefixes, from an instance or a later one on. */
+    IndexTable.Candidates recentCandidates(StreamFilter filter, long from) {
+        RecentStreams newest = recent;
+        if (newest == null) {
+            return IndexTable.Candidates.NONE;
         }
+        newest.catchUp();
+        return newest.candidates(filter, from);
+    }
 
-        @Override
-        public boolean matches(@Nullable LabeledValue value) {
-            boolean matches = filter.matches(value);
-            inVain = matches ? 0 : inVain;
-            return matches;
-        }
+    /** Returns what the table knows about a filter from an instance on, and at most up to an end. */
+    IndexTable.Candidates storedCandidates(StreamFilter filter, long from, long end) {
+        return ask(from, IndexTable.Candidates.NONE,
+                (opened, indexed) -> opened.candidates(filter, from, Math.min(end, indexed.end().instance())));
+    }
 
-        private boolean asks() {
-            boolean asks = inVain++ >= missesMax;
-            inVain = asks ? 0 : inVain;
-            return asks;
-        }
-
-        @Override
-        public long firstFrom(long instance) {
-            if (!asks()) {
-                return instance;
-            }
-            LogId present = log.logId();
-            if (!candidates.covers(instance) || !present.equals(candidatesOf)) {
-                candidatesOf = present;
-                candidates = ask(instance, IndexTable.Candidates.NONE,
-                        (opened, indexed) -> opened.candidates(filter, instance, indexed.end().instance()));
-            }
-            // Retention may have dropped segments meanwhile, which the reader must be told.
-            return candidates.covers(instance) && instance >= log.first() ? candidates.firstFrom(instance) : instance;
-        }
-
-        @Override
-        public long lastUpTo(long instance) {
-            return !asks() ? instance : ask(instance, instance,
-                    (opened, indexed) -> Math.max(indexed.first() - 1, opened.lastUpTo(filter, instance)));
-        }
+    /** Returns the last instance up to one that may have a value of a filter. */
+    long lastUpTo(StreamFilter filter, long instance) {
+        return ask(instance, instance,
+                (opened, indexed) -> Math.max(indexed.first() - 1, opened.lastUpTo(filter, instance)));
     }
 
     /**

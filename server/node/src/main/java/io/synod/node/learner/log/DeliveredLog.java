@@ -20,6 +20,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
+import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -38,7 +39,7 @@ public final class DeliveredLog {
     /** Takes the values that {@link DeliveredLog#read} finds. */
     @FunctionalInterface
     public interface ValueConsumer {
-        /** Takes one value. Values come in order, and each value shares its batch's array. */
+        /** Takes one value. Values come in order, and each value shares a larger array. */
         void accept(long instance, int index, SessionId session, long number, Bytes value);
 
         /** Takes the {@linkplain LogEntry.Timestamp#stampOf stamp} of the instance whose values follow. */
@@ -64,6 +65,8 @@ public final class DeliveredLog {
     /** A read ends once it has examined this many bytes of instances. */
     static final long BYTES_A_READ = 16L << 20;
 
+    private static final long SMALL_INSTANCE_BYTES = 256;
+
     private final int instancesMax;
     private final long bytesMax;
     private final LearnerStore store;
@@ -86,6 +89,9 @@ public final class DeliveredLog {
     private volatile @Nullable Continuation continuation;
     private volatile boolean closing;
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
+
+    /** The reference is soft, so that the cache gives way before the heap runs out. */
+    private volatile SoftReference<@Nullable StreamCache> streamCache = new SoftReference<>(null);
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
@@ -117,7 +123,7 @@ public final class DeliveredLog {
 
     /** Returns what selects the values of a filter for one reader; null selects all. */
     public Selection select(@Nullable StreamFilter filter) {
-        return filter == null ? Selection.ALL : new WithoutErased(selections.apply(filter));
+        return filter == null ? Selection.ALL : new WithoutErased(selections.apply(filter), filter);
     }
 
     /** Returns what finds times in this log. */
@@ -157,6 +163,24 @@ public final class DeliveredLog {
     private void beginErasure(long instance, Bytes batch) {
         store.beginErasure(instance, batch);
         erasures.begin(instance, batch);
+        forgetCachedStreams();
+    }
+
+    /**
+     * Drops all streams, since an erased value may belong to several. A reader takes the cache before the mask, so a
+     * reader with the former mask fills a cache that no later reader gets (rule E2).
+     */
+    private void forgetCachedStreams() {
+        streamCache = new SoftReference<>(null);
+    }
+
+    private StreamCache streamCache() {
+        StreamCache cache = streamCache.get();
+        if (cache == null) {
+            cache = new StreamCache(this, 2 * Math.min(memoryBytes(), Runtime.getRuntime().maxMemory() / 8));
+            streamCache = new SoftReference<>(cache);
+        }
+        return cache;
     }
 
     /** Returns the erasures whose values are only hidden from readers so far. */
@@ -303,6 +327,11 @@ public final class DeliveredLog {
         return last;
     }
 
+    /** Returns how many bytes of small instances fit into memory. The caches of streams are sized by it. */
+    public long memoryBytes() {
+        return Math.min(bytesMax, instancesMax * SMALL_INSTANCE_BYTES);
+    }
+
     /** Returns the approximate number of bytes in memory. */
     public long retainedBytes() {
         return window.retainedBytes();
@@ -410,6 +439,14 @@ public final class DeliveredLog {
      */
     public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, Selection selection,
             ValueConsumer consumer) {
+        Bytes stream = selection.onlyStream();
+        return stream != null && from.index() == 0 && from.instance() == first()
+                ? streamCache().read(stream, from.instance(), valuesMax, readBytesMax, selection, consumer)
+                : scan(from, valuesMax, readBytesMax, selection, consumer);
+    }
+
+    /** Reads from the instances themselves. */
+    LogPosition scan(LogPosition from, int valuesMax, long readBytesMax, Selection selection, ValueConsumer consumer) {
         long instance = firstWanted(from.instance(), selection);
         int skipped = instance == from.instance() ? from.index() : 0;
         int valuesLeft = valuesMax;

@@ -18,6 +18,11 @@ public interface Selection {
         return matches(null);
     }
 
+    /** Returns the stream whose values that are not erased are exactly the wanted values; null if there is none. */
+    default @Nullable Bytes onlyStream() {
+        return null;
+    }
+
     /** Returns whether {@link #matches} has refused a value only because the value is erased. */
     default boolean hasOmittedErased() {
         return false;

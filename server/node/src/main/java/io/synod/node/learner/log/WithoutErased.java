@@ -1,16 +1,27 @@
 package io.synod.node.learner.log;
 
+import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.StreamFilter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Narrows the selection of a reader of streams to the values that are not erased (rule E2). One thread uses it. */
 final class WithoutErased implements Selection {
 
     private final Selection values;
+    private final StreamFilter filter;
     private boolean hasOmittedErased;
 
-    WithoutErased(Selection values) {
+    WithoutErased(Selection values, StreamFilter filter) {
+        this.filter = filter;
         this.values = values;
+    }
+
+    @Override
+    public @Nullable Bytes onlyStream() {
+        List<StreamFilter.Pattern> patterns = filter.patterns();
+        return patterns.size() == 1 && !patterns.getFirst().isPrefix() ? patterns.getFirst().name() : null;
     }
 
     @Override
