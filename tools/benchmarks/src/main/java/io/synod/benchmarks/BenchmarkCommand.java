@@ -10,6 +10,7 @@ import io.synod.benchmarks.cost.ProfileBenchmark;
 import io.synod.benchmarks.cost.ScrapeCostBenchmark;
 import io.synod.benchmarks.cost.SealCostBenchmark;
 import io.synod.benchmarks.cost.SealsBenchmark;
+import io.synod.benchmarks.events.EventsBenchmark;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Span;
 import io.synod.benchmarks.reading.ConnectionsBenchmark;
@@ -44,7 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 + "Ctrl-C ends it with the result so far.",
         subcommands = {
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
-                LatencyBenchmark.class, OptionsBenchmark.class,
+                LatencyBenchmark.class, OptionsBenchmark.class, EventsBenchmark.class,
                 ConnectionsBenchmark.class, LibraryBenchmark.class, TransportsBenchmark.class,
                 EmbeddedBenchmark.class, SnapshotsBenchmark.class,
                 StreamsBenchmark.class, ErasureBenchmark.class,

@@ -25,6 +25,10 @@ class BenchmarkCommandTests {
             latency --warmup 0s                       | --warmup must be 2s or more
             options --rate 5                          | --with
             options --with= --warmup 1s               | --warmup must be 3s or more
+            events --rows read-1,write-7              | write-7
+            events --seconds 0                        | --seconds
+            events --transport tcp                    | tcp
+            events --memory                           | PostgreSQL is durable
             networks --on moon                        | moon
             connections --seconds 0                   | --seconds
             library 0                                 | TURNS

@@ -38,11 +38,7 @@ enum PeerSystem {
 
     /** A server has the heap that a service of Synod has in production. */
     private static final Jvm SERVER = JVM.with("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch");
-    /**
-     * The JVM of every system's client. The young generation is large, so that the client's own pauses are rare and
-     * short: hardly anything of a load lives long enough to be copied.
-     */
-    private static final Jvm CLIENT = SERVER.with(Jvm.LIKE_BENCH.options().toArray(String[]::new)).with("-Xmn384m");
+    private static final Jvm CLIENT = JVM.asComparedClient();
 
     private static final int SERVERS = 3;
 

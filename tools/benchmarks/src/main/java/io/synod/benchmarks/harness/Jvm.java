@@ -36,6 +36,15 @@ public record Jvm(List<String> options, String classPath) {
                         + " " + System.getenv().getOrDefault(variable, ""));
     }
 
+    /**
+     * Returns this JVM with the options of every system's client in a comparison. The young generation is large, so
+     * that the client's own pauses are rare and short: hardly anything of a load lives long enough to be copied.
+     */
+    public Jvm asComparedClient() {
+        return with("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch", "-Xmn384m")
+                .with(LIKE_BENCH.options.toArray(String[]::new));
+    }
+
     /** Returns a JVM with further options, which win over the former ones. */
     public Jvm with(String... more) {
         List<String> all = new ArrayList<>(options);
