@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * the application may run in another process. Values travel as their ids, and {@link Payload} gives their bytes. A call
  * throws {@link CallFailure} if the library reports an error. Thread-safe.
  */
-public interface Application extends LogCalls {
+public interface Application extends LogCalls, StreamCalls {
 
     /**
      * Runs a consumer until the consumer needs a result, or for a second.

@@ -7,6 +7,7 @@ import io.synod.Codec;
 import io.synod.Erasure;
 import io.synod.History;
 import io.synod.Log;
+import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.Replicated;
 import io.synod.StreamEntry;
@@ -41,6 +42,8 @@ public final class LocalApplication implements Application, AutoCloseable {
     private final OpenCopy<Locks> locks;
     /** The leases that were not released, by their fencing numbers. */
     private final Map<Long, Lease> leases = new ConcurrentHashMap<>();
+    /** The last update of each caller. */
+    private final Map<String, UpdateRun> updates = new ConcurrentHashMap<>();
     private final Object consuming = new Object();
     private @Nullable ConsumerRun consumerRun;
 
@@ -83,10 +86,7 @@ public final class LocalApplication implements Application, AutoCloseable {
 
     private static Outcome outcomeOf(CompletableFuture<Position> future) throws InterruptedException {
         try {
-            Position at = future.get();
-            // The library also reports the index 0 when no learner has told it the index in time.
-            return Outcome.acknowledged(at.log(),
-                    new Place(at.instance(), at.index() == 0 ? Place.INDEX_UNKNOWN : at.index()));
+            return acknowledgedAt(future.get());
         } catch (ExecutionException e) {
             return LibraryFailures.of(e.getCause() instanceof RuntimeException cause ? cause
                     : new IllegalStateException(e)).outcome();
@@ -100,9 +100,38 @@ public final class LocalApplication implements Application, AutoCloseable {
 
     @Override
     public Page read(Selection selection, Mark from) throws CallFailure, InterruptedException {
-        History<String> read =
-                guarded(() -> log.stream(selection.streams().toArray(String[]::new)).read(positionOf(from)));
-        return new Page(read.entries().stream().map(LocalApplication::itemOf).toList(), markOf(read.next()));
+        return pageOf(guarded(() -> viewOf(selection).read(positionOf(from))));
+    }
+
+    @Override
+    public Seen readStreams(Selection streams) throws CallFailure, InterruptedException {
+        History<String> history = guarded(() -> viewOf(streams).read());
+        return seenOf(history, history.isComplete());
+    }
+
+    @Override
+    public Step beginUpdate(String caller, Selection streams, Form form, Mark from)
+            throws CallFailure, InterruptedException {
+        UpdateRun run = new UpdateRun(guarded(() -> viewOf(streams)), form, from);
+        UpdateRun former = updates.put(caller, run);
+        if (former != null) {
+            former.close();
+        }
+        return run.next();
+    }
+
+    @Override
+    public Step decide(String caller, Decision decision, String id) throws CallFailure, InterruptedException {
+        UpdateRun run = updates.get(caller);
+        if (run == null) {
+            throw new CallFailure(Outcome.Kind.REFUSED, "the process that began the update has ended");
+        }
+        run.decide(decision, id);
+        return run.next();
+    }
+
+    private LogStream<String> viewOf(Selection selection) {
+        return log.stream(selection.streams().toArray(String[]::new));
     }
 
     @Override
@@ -200,6 +229,23 @@ public final class LocalApplication implements Application, AutoCloseable {
         locks.close();
     }
 
+    static Outcome acknowledgedAt(Position at) {
+        // The library also reports the index 0 when no learner has told it the index in time.
+        return Outcome.acknowledged(at.log(),
+                new Place(at.instance(), at.index() == 0 ? Place.INDEX_UNKNOWN : at.index()));
+    }
+
+    /** A history that does not pass for whole claims nothing about the log before its first value. */
+    static Seen seenOf(History<String> history, boolean isWhole) {
+        Page page = pageOf(history);
+        Mark first = page.items().isEmpty() ? page.next() : page.items().getFirst().at();
+        return new Seen(isWhole ? new Mark(first.log(), Place.FIRST) : first, page);
+    }
+
+    static Page pageOf(History<String> history) {
+        return new Page(history.entries().stream().map(LocalApplication::itemOf).toList(), markOf(history.next()));
+    }
+
     static Item itemOf(StreamEntry<String> entry) {
         return new Item(markOf(entry.position()), entry.isErased() ? null : Payload.idOf(entry.value()),
                 entry.streams());
@@ -218,6 +264,7 @@ public final class LocalApplication implements Application, AutoCloseable {
     public void close() {
         try (synod) {
             subscriptions.close();
+            updates.values().forEach(UpdateRun::close);
             endConsumerRun();
             locks.close();
         }

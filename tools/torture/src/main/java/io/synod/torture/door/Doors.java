@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class Doors implements AutoCloseable {
 
     private static final int CONSUMER_READERS = 2;
+    private static final int UPDATERS_A_CONNECTION = 3;
 
     private final DoorContext context;
     private final Map<String, Tally> tallies = new LinkedHashMap<>();
@@ -130,6 +131,9 @@ public final class Doors implements AutoCloseable {
         String name = kind + "-" + index;
         add(kind + " writes", name, user -> new WriteDoor(user, new LibraryWrites(host, true)));
         addLibraryReaders(kind, name, turn, host);
+        for (int i = 0; i < UPDATERS_A_CONNECTION; i++) {
+            add(kind + " updates", name + "-update-" + i, user -> new UpdateDoor(user, host));
+        }
         if (consumes) {
             add(kind + " consumer", name + "-consumer",
                     user -> new ConsumerDoor(user, host, consumerGeneration, consumerReaders));

@@ -2,7 +2,6 @@ package io.synod.torture.door.read;
 
 import io.synod.model.Read;
 import io.synod.model.Selection;
-import io.synod.torture.application.LogCalls;
 import io.synod.torture.application.Mark;
 import io.synod.torture.door.user.Cursor;
 import io.synod.torture.door.user.LogHost;
@@ -27,25 +26,13 @@ public record LibraryReads(User user, LogHost host, boolean follows) implements 
     @Override
     public void read(Cursor cursor) throws IOException, InterruptedException {
         if (follows) {
-            give(cursor, host.application().follow(cursor.selection(), cursor.next()));
+            cursor.returned(host.application().follow(cursor.selection(), cursor.next()));
         } else if (User.draw(4) == 0) {
             var _ = end();
         } else {
             Read asked = cursor.ask();
-            give(cursor, host.application().read(cursor.selection(), cursor.next()));
+            cursor.returned(host.application().read(cursor.selection(), cursor.next()));
             cursor.endedLinearizable(asked);
         }
-    }
-
-    private static void give(Cursor cursor, LogCalls.Page page) {
-        for (LogCalls.Item item : page.items()) {
-            String id = item.id();
-            if (id == null) {
-                cursor.returnedErased(item.at(), item.streams());
-            } else {
-                cursor.returned(item.at(), id);
-            }
-        }
-        cursor.reached(page.next());
     }
 }

@@ -3,6 +3,7 @@ package io.synod.torture.door.user;
 import io.synod.model.Place;
 import io.synod.model.Read;
 import io.synod.model.Selection;
+import io.synod.torture.application.LogCalls;
 import io.synod.torture.application.Mark;
 import io.synod.torture.door.user.Tally.Count;
 import java.util.List;
@@ -54,6 +55,19 @@ public final class Cursor {
         readOf(at.log()).returned(at.place(), id);
         user.context.wasRead(id);
         pass(at);
+    }
+
+    /** The reader was given a page. */
+    public void returned(LogCalls.Page page) {
+        for (LogCalls.Item item : page.items()) {
+            String id = item.id();
+            if (id == null) {
+                returnedErased(item.at(), item.streams());
+            } else {
+                returned(item.at(), id);
+            }
+        }
+        reached(page.next());
     }
 
     /** The reader was told that a value is erased. */
