@@ -1,8 +1,10 @@
 package io.synod.connection;
 
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -27,12 +29,24 @@ public record CallHead(String line, long bodyBytes, Map<String, String> headers)
         return fields.take();
     }
 
+    /** Returns whether a channel's first message has come, and its line begins with an ASCII text. */
+    public static boolean hasCome(Channel channel, String lineStart) {
+        ByteBuffer message = channel.peek();
+        return message != null && message.limit() >= Integer.BYTES + lineStart.length() && lineStart
+                .equals(new String(message.array(), Integer.BYTES, lineStart.length(), StandardCharsets.ISO_8859_1));
+    }
+
     /** Waits at most so many nanoseconds for a channel's first message, and reads it. */
     public static CallHead take(Channel channel, long nanos) throws IOException, InterruptedException {
         ByteBuffer message = channel.take(nanos);
         if (message == null) {
             throw new SocketTimeoutException("nothing came within " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms");
         }
+        return read(message);
+    }
+
+    /** Reads a channel's first message. */
+    public static CallHead read(ByteBuffer message) throws ProtocolException {
         return Fields.read(message, "the head of a call", in -> {
             CallHead head = new CallHead(Fields.text(in), in.getLong(), new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
             while (in.hasRemaining()) {

@@ -52,6 +52,7 @@ public final class Channel {
     private volatile @Nullable ChannelEndedException end;
     private volatile @Nullable Thread taker;
     private volatile @Nullable Thread sender;
+    private volatile boolean isCorked;
     private volatile Runnable listener = () -> {};
 
     /** This object's monitor guards the remaining fields. */
@@ -104,7 +105,7 @@ public final class Channel {
             // The frames of other channels get between those of a large message.
             connection.awaitRoom();
             requireOpen();
-            connection.queuePart(id, message);
+            queuePart(message);
         } while (message.hasRemaining());
     }
 
@@ -113,9 +114,36 @@ public final class Channel {
         if (isOpen()) {
             credit.addAndGet(-(long) message.remaining() - OVERHEAD_BYTES);
             do {
-                connection.queuePart(id, message);
+                queuePart(message);
             } while (message.hasRemaining());
         }
+    }
+
+    /**
+     * Lets this channel's frames wait until others are sent, so that a small answer travels in one piece. The sender
+     * must call {@link Multiplexer#sendQueued} when it has sent all.
+     */
+    public void cork() {
+        isCorked = true;
+    }
+
+    private void queuePart(ByteBuffer message) {
+        connection.enqueuePart(id, message);
+        if (!isCorked) {
+            connection.flush();
+        }
+    }
+
+    /** Queues the first message, without having it sent. */
+    void begin(ByteBuffer message) {
+        isCorked = true;
+        post(message);
+        isCorked = false;
+    }
+
+    /** Returns the next message without taking it; null if there is none yet. The caller must not change it. */
+    synchronized @Nullable ByteBuffer peek() {
+        return messages.peek();
     }
 
     private void requireOpen() throws ChannelEndedException {
@@ -180,11 +208,24 @@ public final class Channel {
 
     /** Ends the channel in both directions. The other end still gets the messages that were sent before. */
     public void close(int code, String reason) {
+        boolean wasOpen = isOpen();
+        closeWithNextFrames(code, reason);
+        if (wasOpen) {
+            connection.flush();
+        }
+    }
+
+    /** Closes a channel for whose end nobody waits. The other end is told with the next frames or heartbeat. */
+    public void closeLazily() {
+        closeWithNextFrames(NORMAL, "");
+    }
+
+    private void closeWithNextFrames(int code, String reason) {
         if (onEnd(code, reason)) {
             Fields fields = new Fields();
             fields.room(Integer.BYTES).putInt(code);
             fields.putText(reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX)));
-            connection.queue(Multiplexer.CLOSE, id, fields.take());
+            connection.enqueue(Multiplexer.CLOSE, id, fields.take());
         }
         synchronized (this) {
             messages.clear();

@@ -12,11 +12,17 @@ public final class ChannelOutput extends OutputStream {
 
     private final Channel channel;
     private final long waitNanosMax;
+    private long written;
 
     /** @param waitNanosMax the longest wait for room at the other end */
     public ChannelOutput(Channel channel, long waitNanosMax) {
         this.waitNanosMax = waitNanosMax;
         this.channel = channel;
+    }
+
+    /** Returns how many bytes were sent. */
+    public long written() {
+        return written;
     }
 
     @Override
@@ -34,6 +40,7 @@ public final class ChannelOutput extends OutputStream {
                 channel.send(ByteBuffer.wrap(Arrays.copyOfRange(bytes, from + at,
                         from + Math.min(length, at + Multiplexer.PART_BYTES_MAX))));
             }
+            written += length;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a body");

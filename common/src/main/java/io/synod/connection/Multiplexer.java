@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Only the application opens channels. One thread passes the received messages to {@link #receive}, which never
- * waits. Another thread runs {@link #write}, and puts all frames that have gathered into one message. Thread-safe.
+ * waits. Another thread runs {@link #write}, and puts all frames that have gathered into one message. A thread that
+ * may wait can do that in its place, which saves waking it. Thread-safe.
  */
 public final class Multiplexer {
 
@@ -85,6 +87,11 @@ public final class Multiplexer {
     private final AtomicLong opened = new AtomicLong();
     private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
     private volatile @Nullable Thread writer;
+    /** Is set once the first heartbeat is sent. */
+    private volatile @Nullable Line line;
+    /** Whoever holds this lock takes frames from the queue, and uses the next field. */
+    private final ReentrantLock sending = new ReentrantLock();
+    private final ByteBuffer outgoing = ByteBuffer.allocate(MESSAGE_BYTES_MAX);
 
     public Multiplexer(End own) {
         this.own = own;
@@ -94,9 +101,14 @@ public final class Multiplexer {
     public Channel open(Channel.Kind kind, ByteBuffer first) {
         long id = opened.incrementAndGet();
         Channel channel = add(id, ANSWER_BYTES_MAX);
-        // The writer is woken by the message, so that both frames travel together.
-        enqueue(new Frame(OPEN, id, ByteBuffer.wrap(new byte[] {kind.code})));
-        channel.post(first);
+        enqueue(OPEN, id, ByteBuffer.wrap(new byte[] {kind.code}));
+        channel.begin(first);
+        // A lone call finds room in the socket. An interrupt during the send ends the line, but then no other channel.
+        if (kind == Channel.Kind.CALL && channels.size() == 1 && !Thread.currentThread().isInterrupted()) {
+            sendQueued();
+        } else {
+            flush();
+        }
         return channel;
     }
 
@@ -158,26 +170,63 @@ public final class Multiplexer {
     }
 
     /** Sends frames and heartbeats until the connection has ended, and then the frames that were queued before. */
-    public void write(Line line) throws IOException, InterruptedException {
+    public void write(Line to) throws IOException, InterruptedException {
         writer = Thread.currentThread();
-        ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES_MAX);
         long beatNanos = System.nanoTime();
         while (isOpen() || !frames.isEmpty()) {
-            if (System.nanoTime() - beatNanos >= 0) {
-                beatNanos = System.nanoTime() + HEARTBEAT_NANOS;
-                put(new Frame(HEARTBEAT, 0, own.heartbeat()), message);
+            sending.lockInterruptibly();
+            try {
+                if (System.nanoTime() - beatNanos >= 0) {
+                    beatNanos = System.nanoTime() + HEARTBEAT_NANOS;
+                    put(new Frame(HEARTBEAT, 0, own.heartbeat()), outgoing);
+                }
+                sendMessage(to);
+                line = to;
+            } finally {
+                sending.unlock();
             }
-            for (Frame next = frames.peek(); next != null
-                    && HEADER_BYTES + next.payload.remaining() <= message.remaining(); next = frames.peek()) {
-                queuedBytes.addAndGet(-(long) next.payload.remaining() - FRAME_OVERHEAD_BYTES);
-                put(frames.remove(), message);
-            }
-            if (message.position() > 0) {
-                wakeSenders();
-                line.send(message.flip());
-                message.clear();
-            } else {
+            if (frames.isEmpty() && isOpen()) {
                 Channel.park(beatNanos - System.nanoTime());
+            }
+        }
+    }
+
+    /**
+     * Sends a message of queued frames on the calling thread, unless another thread is sending, and leaves the rest to
+     * the writer. The call waits while the other end does not read. A failure ends the connection.
+     */
+    public void sendQueued() {
+        Line open = line;
+        if (open != null && isOpen()) {
+            if (frames.isEmpty() || !sending.tryLock()) {
+                // Whoever is sending looks at the queue afterwards.
+                return;
+            }
+            try {
+                sendMessage(open);
+            } catch (IOException | IllegalStateException e) {
+                end(e.toString());
+            } finally {
+                sending.unlock();
+            }
+        }
+        if (!frames.isEmpty()) {
+            flush();
+        }
+    }
+
+    private void sendMessage(Line to) throws IOException {
+        for (Frame next = frames.peek(); next != null
+                && HEADER_BYTES + next.payload.remaining() <= outgoing.remaining(); next = frames.peek()) {
+            queuedBytes.addAndGet(-(long) next.payload.remaining() - FRAME_OVERHEAD_BYTES);
+            put(frames.remove(), outgoing);
+        }
+        if (outgoing.position() > 0) {
+            wakeSenders();
+            try {
+                to.send(outgoing.flip());
+            } finally {
+                outgoing.clear();
             }
         }
     }
@@ -206,21 +255,30 @@ public final class Multiplexer {
     }
 
     /** Queues as much of a message as fits into one frame, and moves the message's position past it. */
-    void queuePart(long channel, ByteBuffer message) {
+    void enqueuePart(long channel, ByteBuffer message) {
         ByteBuffer part = message.slice(message.position(), Math.min(PART_BYTES_MAX, message.remaining()));
         message.position(message.position() + part.remaining());
-        queue(message.hasRemaining() ? PART : LAST, channel, part);
+        enqueue(message.hasRemaining() ? PART : LAST, channel, part);
     }
 
     void queue(byte type, long channel, ByteBuffer payload) {
-        enqueue(new Frame(type, channel, payload));
+        enqueue(type, channel, payload);
+        flush();
+    }
+
+    /** Has the queued frames sent. */
+    void flush() {
         LockSupport.unpark(writer);
     }
 
-    private void enqueue(Frame frame) {
+    /** Queues a frame that may wait for later ones, unless senders would then wait for room. */
+    void enqueue(byte type, long channel, ByteBuffer payload) {
         if (isOpen()) {
-            queuedBytes.addAndGet((long) frame.payload.remaining() + FRAME_OVERHEAD_BYTES);
-            frames.add(frame);
+            queuedBytes.addAndGet((long) payload.remaining() + FRAME_OVERHEAD_BYTES);
+            frames.add(new Frame(type, channel, payload));
+            if (!hasRoom()) {
+                flush();
+            }
         }
     }
 

@@ -5,7 +5,9 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.ReadEnd;
 import io.synod.internal.read.StreamLists;
+import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -40,20 +42,22 @@ public final class Log<T> {
     private final Appender appender;
     private final LogAccess readIndexes;
     private final Learners learners;
+    private final Update.Shared updates;
     private final Codec<T> codec;
     private final boolean hasErased;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
-    Log(Appender appender, LogAccess readIndexes, Learners learners, Codec<T> codec) {
-        this(appender, readIndexes, learners, codec, false);
+    Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, Codec<T> codec) {
+        this(appender, readIndexes, learners, updates, codec, false);
     }
 
-    private Log(Appender appender, LogAccess readIndexes, Learners learners, Codec<T> codec,
+    private Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, Codec<T> codec,
             boolean hasErased) {
         this.hasErased = hasErased;
         this.appender = appender;
         this.readIndexes = readIndexes;
         this.learners = learners;
+        this.updates = updates;
         this.codec = codec;
     }
 
@@ -238,6 +242,7 @@ public final class Log<T> {
         if (failure != null) {
             position.completeExceptionally(SynodException.of(failure));
         } else if (outcome instanceof ValueOutcome.Decided decided) {
+            updates.seen().note(decided.log(), decided.instance());
             position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(0, decided.index())));
         }
     }
@@ -286,7 +291,7 @@ public final class Log<T> {
      * erasures never meets an entry without a value.
      */
     public Log<T> withErased() {
-        return new Log<>(appender, readIndexes, learners, codec, true);
+        return new Log<>(appender, readIndexes, learners, updates, codec, true);
     }
 
     boolean hasErased() {
@@ -360,7 +365,9 @@ public final class Log<T> {
         appender.submitAll();
         ErasureClient calls = new ErasureClient(learners);
         try {
-            return new Erasure(calls, calls.erase(stream, log, upTo));
+            ErasureState made = calls.erase(stream, log, upTo);
+            updates.seen().note(made.log(), made.instance());
+            return new Erasure(calls, made);
         } catch (Failure e) {
             throw SynodException.of(e);
         } catch (InterruptedException e) {
@@ -399,6 +406,16 @@ public final class Log<T> {
             Thread.currentThread().interrupt();
             throw new SynodException("interrupted while asking for the consumer '" + consumer + "'", e);
         }
+    }
+
+    Update.Shared updates() {
+        return updates;
+    }
+
+    /** A position that a learner has served needs no check when an append names it (rule T13). */
+    void onRead(ReadEnd end) {
+        appender.onRead(end.log(), end.served());
+        updates.seen().note(end.log(), end.served() - 1);
     }
 
     void submitAll() {

@@ -2,12 +2,19 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogPages;
+import io.synod.internal.read.ReadEnd;
 import io.synod.internal.read.learner.Learners;
+import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.LogId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A view of the log that contains only the values of selected streams. {@link Log#stream} creates the view. Creating a
@@ -36,7 +43,7 @@ public final class LogStream<T> {
      * @throws SynodException if no learner answers, or the thread is interrupted
      */
     public History<T> read() {
-        return history(entries -> pages.read(LogId.UNKNOWN, "earliest", entries));
+        return history(null);
     }
 
     /**
@@ -45,25 +52,46 @@ public final class LogStream<T> {
      * @throws LogGoneException if that position is not retained
      */
     public History<T> read(Position from) {
-        return history(entries -> pages.read(from.logId(), from.instance() + ":" + from.index(), entries));
+        return history(Objects.requireNonNull(from, "from"));
     }
 
-    private History<T> history(Read read) {
+    /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
+    ReadEnd read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
+        return ask(into -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
+                from == null ? "earliest" : from.instance() + ":" + from.index(), needsWhole, seen, into), entries);
+    }
+
+    private History<T> history(@Nullable Position from) {
         Entries entries = new Entries(null, log.hasErased());
-        LogPages.End end = ask(read, entries);
-        List<StreamEntry<T>> all = entries.all().stream().map(this::decoded).toList();
-        return new History<>(names, end.hasOmittedErased() || entries.hasMetErased() ? new ErasedEntries<>(all) : all,
-                Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
+        ReadEnd end = read(from, false, null, entries);
+        return historyOf(entries.all(), end, entries.hasMetErased());
+    }
+
+    History<T> historyOf(Collection<StreamEntry<byte[]>> entries, ReadEnd end, boolean hasMetErased) {
+        List<StreamEntry<T>> decoded = new ArrayList<>(entries.size());
+        entries.forEach(entry -> decoded.add(decoded(entry)));
+        List<StreamEntry<T>> all = Collections.unmodifiableList(decoded);
+        return new History<>(names, end.hasOmittedErased() || hasMetErased ? new ErasedEntries<>(all) : all,
+                nextOf(end), end.isComplete());
+    }
+
+    static Position nextOf(ReadEnd end) {
+        return Position.of(end.log(), end.next().instance(), end.next().index());
     }
 
     /**
      * Reads the streams, and appends what a function decides, on the condition that the streams are unchanged. After a
      * conflict on these streams the call reads and decides again, for up to 30 seconds, so the function should have no
-     * effects. The function runs on the calling thread, and any exception that it throws ends the call.
+     * effects. The function runs on the calling thread.
      *
      * <pre>{@code
      * log.streamNamed(seat).update(history -> history.values().isEmpty() ? Append.of("booked") : Append.empty());
      * }</pre>
+     *
+     * <p>A history has all that this {@link Synod} has appended, or has read with {@link #read()}, but may lack the
+     * newest values of others. The condition finds that out. If the function appends nothing or throws an exception, a
+     * quorum confirms its history before the call ends in that way, and the function runs again if the history was
+     * stale. Updates of one stream through one {@code Synod} take turns. A turn holds up the next for at most a second.
      *
      * <p>The function never gets a history from which retention may have dropped values. It does get one from which
      * values were erased, and should ask {@link History#hasErased} if that matters.
@@ -78,7 +106,7 @@ public final class LogStream<T> {
      * @throws SynodException also if no learner answers, or the thread is interrupted
      */
     public Optional<Position> update(Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, names, () -> history(pages::readWhole)).run(decide);
+        return new Update<>(log, this, names, null, true).run(decide);
     }
 
     /**
@@ -88,7 +116,7 @@ public final class LogStream<T> {
      * @throws LogGoneException if that position is not retained
      */
     public Optional<Position> update(Position from, Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, names, () -> read(from)).run(decide);
+        return new Update<>(log, this, names, Objects.requireNonNull(from, "from"), false).run(decide);
     }
 
     /**
@@ -96,7 +124,7 @@ public final class LogStream<T> {
      * needs only the newest values, or asks {@link History#isComplete} itself.
      */
     public Optional<Position> updateRetained(Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, names, this::read).run(decide);
+        return new Update<>(log, this, names, null, false).run(decide);
     }
 
     /**
@@ -120,13 +148,15 @@ public final class LogStream<T> {
     }
 
     private interface Read {
-        LogPages.End into(Entries entries) throws InterruptedException;
+        ReadEnd into(Entries entries) throws InterruptedException;
     }
 
-    private LogPages.End ask(Read read, Entries entries) {
+    private ReadEnd ask(Read read, Entries entries) {
         log.submitAll();
         try {
-            return read.into(entries);
+            ReadEnd end = read.into(entries);
+            log.onRead(end);
+            return end;
         } catch (Failure e) {
             throw SynodException.of(e);
         } catch (InterruptedException e) {

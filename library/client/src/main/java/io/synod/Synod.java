@@ -46,6 +46,7 @@ public final class Synod implements AutoCloseable {
 
     private final Attachment attachment;
     private final Learners learners;
+    private final Update.Shared updates = new Update.Shared();
     private final Callbacks callbacks = new Callbacks();
     private final CallbackWatch callbackWatch = new CallbackWatch(callbacks);
     private final @Nullable Member member;
@@ -143,7 +144,7 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log(), learners, codec);
+        return new Log<>(node.appender(), node.log(), learners, updates, codec);
     }
 
     private synchronized OwnNode values() {

@@ -1,77 +1,165 @@
 package io.synod;
 
+import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.SeenLog;
+import io.synod.internal.read.StreamTurns;
+import io.synod.internal.read.UpdateMachine;
 import io.synod.protocol.stream.StreamLimits;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** One call of {@link LogStream#update}: reads, decides and appends until no other writer was faster. */
+/** One call of {@link LogStream#update}: carries out the steps of an {@link UpdateMachine} on the calling thread. */
 final class Update<T> {
 
-    private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+    /** What the updates of one {@link Synod} share. */
+    record Shared(SeenLog seen, StreamTurns<UpdateMachine.Known<StreamEntry<byte[]>>> turns) {
+
+        Shared() {
+            this(new SeenLog(), new StreamTurns<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+        }
+    }
 
     private final Log<T> log;
+    private final LogStream<T> view;
     private final List<String> streams;
-    private final Supplier<History<T>> read;
+    private final @Nullable Position from;
+    private final boolean needsWhole;
+    /** Why the last attempt has written nothing; null if the function had nothing to write. */
+    private @Nullable Exception failure;
+    private @Nullable Position written;
 
-    /** @throws IllegalArgumentException unless there are streams, and none of them is a prefix */
-    Update(Log<T> log, List<String> streams, Supplier<History<T>> read) {
+    /**
+     * @param from where the history begins; null for the earliest value
+     * @param needsWhole whether a history is refused if retention may have cut it
+     * @throws IllegalArgumentException unless there are streams, and none of them is a prefix
+     */
+    Update(Log<T> log, LogStream<T> view, List<String> streams, @Nullable Position from, boolean needsWhole) {
         if (streams.isEmpty()) {
             throw new IllegalArgumentException("an update needs named streams, and cannot guard the whole log");
         }
         streams.forEach(StreamLimits::stream);
         this.log = log;
-        this.streams = streams.stream().distinct().toList();
-        this.read = read;
+        this.view = view;
+        this.streams = streams.size() == 1 ? streams : streams.stream().distinct().toList();
+        this.from = from;
+        this.needsWhole = needsWhole;
     }
 
     Optional<Position> run(Function<? super History<T>, Append<? extends T>> decide) {
-        long begunNanos = System.nanoTime();
-        for (long pauseNanos = PAUSE_NANOS_MIN;; pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX)) {
-            History<T> history = read.get();
-            Append<? extends T> append = Objects.requireNonNull(decide.apply(history),
-                    "the function of an update has returned null; Append.empty() writes nothing");
-            if (append.values.isEmpty() && append.moves.isEmpty()) {
-                return Optional.empty();
+        log.submitAll();
+        try (var turn = log.updates().turns().take(streams)) {
+            // Only whole histories are the same for all updates of the streams.
+            var machine = new UpdateMachine<>(needsWhole ? turn.heritage() : null, System.nanoTime());
+            UpdateMachine.Step step = machine.begin();
+            while (!(step instanceof UpdateMachine.End)) {
+                step = step instanceof UpdateMachine.Read read ? read(read, machine) : attempt(decide, machine);
             }
-            try {
-                return Optional.of(log.append(append.otherwiseTo(streams).guardedBy(history)).get());
-            } catch (ExecutionException e) {
-                SynodException failure = e.getCause() instanceof SynodException known ? known : SynodException.of(e);
-                if (!isCuredByReading(failure, append) || System.nanoTime() - begunNanos > RETRY_NANOS_MAX) {
-                    throw failure;
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new UnknownOutcomeException("interrupted while updating " + streams
-                        + "; the append may be in the log");
-            }
-            pause(pauseNanos);
-        }
-    }
-
-    /** A position is gone after a restore, or if retention has passed it while the function ran. */
-    private boolean isCuredByReading(SynodException failure, Append<?> decided) {
-        return failure instanceof ConflictException conflict
-                ? conflict.conflicts().stream()
-                        .anyMatch(one -> one.kind() == ConflictException.Kind.STREAM && streams.contains(one.name()))
-                : failure instanceof LogGoneException && decided.conditions.isEmpty() && decided.moves.isEmpty();
-    }
-
-    /** Writers that have collided would collide again after pauses of the same length. */
-    private void pause(long nanosMax) {
-        try {
-            TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(nanosMax));
+            turn.leave(needsWhole ? machine.known() : null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SynodException("interrupted while updating " + streams + "; nothing is written", e);
         }
+        if (failure != null) {
+            Update.<RuntimeException>rethrow(failure);
+        }
+        return Optional.ofNullable(written);
+    }
+
+    @SuppressWarnings("unchecked") // a function in Kotlin throws checked exceptions, which its caller expects unwrapped
+    private static <X extends Exception> void rethrow(Exception thrown) throws X {
+        throw (X) thrown;
+    }
+
+    private UpdateMachine.Step read(UpdateMachine.Read read, UpdateMachine<StreamEntry<byte[]>> machine)
+            throws InterruptedException {
+        if (read.pauseNanosMax() > 0) {
+            TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(read.pauseNanosMax()));
+        }
+        ReadEnd after = read.after();
+        Entries entries = new Entries(null, false);
+        try {
+            ReadEnd end = view.read(after == null ? from : LogStream.nextOf(after), needsWhole,
+                    read.isLinearizable() ? null : log.updates().seen().end(), entries);
+            return machine.onRead(List.copyOf(entries.all()), end);
+        } catch (LogGoneException e) {
+            failure = e;
+            return machine.onReadGone();
+        } catch (SynodException e) {
+            if (failure != null) {
+                e.addSuppressed(failure);
+            }
+            throw e;
+        }
+    }
+
+    private UpdateMachine.Step attempt(Function<? super History<T>, Append<? extends T>> decide,
+            UpdateMachine<StreamEntry<byte[]>> machine) {
+        var known = Objects.requireNonNull(machine.known());
+        failure = null;
+        Append<? extends T> append;
+        CompletableFuture<Position> outcome;
+        try {
+            History<T> history = view.historyOf(copyOf(known.entries()), known.end(), false);
+            append = Objects.requireNonNull(decide.apply(history),
+                    "the function of an update has returned null; Append.empty() writes nothing");
+            if (append.values.isEmpty() && append.moves.isEmpty()) {
+                return machine.onUnwritten();
+            }
+            outcome = log.append(append.otherwiseTo(streams).guardedBy(history));
+        } catch (Exception e) {
+            failure = e;
+            boolean isInterrupted = e instanceof InterruptedException || Thread.currentThread().isInterrupted();
+            return isInterrupted ? new UpdateMachine.End() : machine.onUnwritten();
+        }
+        try {
+            written = outcome.get();
+            return new UpdateMachine.End();
+        } catch (ExecutionException e) {
+            failure = e.getCause() instanceof SynodException told ? told : SynodException.of(e);
+            return afterRefusal(failure, append, machine);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnknownOutcomeException(
+                    "interrupted while updating " + streams + "; the append may be in the log");
+        }
+    }
+
+    /** A codec may hand the bytes themselves to the function, and the next attempt needs them unchanged. */
+    private static List<StreamEntry<byte[]>> copyOf(List<StreamEntry<byte[]>> entries) {
+        List<StreamEntry<byte[]>> copy = new ArrayList<>(entries.size());
+        for (StreamEntry<byte[]> one : entries) {
+            copy.add(new StreamEntry<>(one.position(), one.time(), one.streams(), one.headers(), one.value().clone()));
+        }
+        return copy;
+    }
+
+    private UpdateMachine.Step afterRefusal(Exception why, Append<?> decided, UpdateMachine<?> machine) {
+        if (why instanceof ConflictException conflict) {
+            for (ConflictException.Conflict one : conflict.conflicts()) {
+                Position rival = one.actual();
+                if (one.kind() == ConflictException.Kind.STREAM && streams.contains(one.name()) && rival != null) {
+                    log.updates().seen().note(rival.logId(), rival.instance());
+                    return machine.onConflict(System.nanoTime());
+                }
+            }
+        }
+        if (why instanceof LogGoneException && decided.conditions.isEmpty() && decided.moves.isEmpty()) {
+            return machine.onPositionGone(System.nanoTime());
+        }
+        // These refusals may follow from what the function has made of a stale history.
+        boolean isOfDecision = why instanceof ConflictException || why instanceof LogGoneException
+                || why instanceof DeniedException
+                || (why instanceof RefusedException refused && refused.reason() != RefusedException.Reason.UNAVAILABLE
+                        && refused.reason() != RefusedException.Reason.CLOSED);
+        return isOfDecision ? machine.onUnwritten() : new UpdateMachine.End();
     }
 }

@@ -38,6 +38,16 @@ public interface Endpoint {
     /** As {@link ServiceCalls#call}. */
     ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException;
 
+    /**
+     * Makes a GET if a lasting connection is open and has been answering in time. Unlike {@link #call}, it never waits
+     * for a connection, and an interrupt ends it.
+     *
+     * @return null if nothing was sent
+     */
+    default ServiceCalls.@Nullable Answer callIfConnected(String path, Duration wait) throws IOException {
+        return null;
+    }
+
     /** Makes any request, and waits at most so long for the answer. */
     Reply send(String method, String path, Map<String, String> headers, Body body, Duration wait)
             throws IOException, InterruptedException;

@@ -28,12 +28,16 @@ import org.jspecify.annotations.Nullable;
  * it might never finish.
  *
  * <p>No leader, lease or clock is involved. One question is in progress at a time, and it serves all reads that began
- * before the question was first sent.
+ * before the question was first sent. While questions follow each other closely, most go first only to the acceptors
+ * that have been the quickest, and to the others when they are repeated.
  */
 public final class ReadIndexRequests {
 
     private static final long REPEAT_NANOS_MIN = 5_000_000;
     private static final long REPEAT_NANOS_MAX = 200_000_000;
+    /** After this time a question goes to all acceptors again, to find out which are the quickest now. */
+    private static final long QUICKEST_NANOS_MAX = 20_000_000;
+    private static final int ALL = -1;
 
     private ClusterLayout layout;
     private Quorums quorums;
@@ -51,6 +55,9 @@ public final class ReadIndexRequests {
     /** The number of the membership whose acceptors are asked. */
     private int askedNumber;
     private int answered;
+    /** The acceptors whose answers were the first to suffice, a bit for each, and when all were last asked. */
+    private int quickest = ALL;
+    private long allAskedNanos;
 
     /** The lowest instance that each acceptor has named in its answers to the current question, by acceptor id. */
     private final long[] answers = new long[Quorums.ACCEPTORS_MAX];
@@ -110,8 +117,10 @@ public final class ReadIndexRequests {
         }
         answers[acceptor] =
                 hasAnswered(acceptor) ? Math.min(answers[acceptor], response.highest()) : response.highest();
+        boolean wasAnswered = isAnswered();
         answered |= 1 << acceptor;
         if (isAnswered()) {
+            quickest = wasAnswered ? quickest : answered;
             highest = Math.max(lastOfFormer, rules.readsThrough(sortedAnswers(), rules.answersNeeded(quorums)));
         }
     }
@@ -181,11 +190,13 @@ public final class ReadIndexRequests {
         } else if (nowNanos >= nextDeadlineNanos()) {
             repeated = true;
             waitNanos = Math.min(2 * waitNanos, REPEAT_NANOS_MAX);
-            send(nowNanos, effects);
+            send(ALL, nowNanos, effects);
         }
     }
 
     private void begin(LogId log, long nowNanos, Effects effects) {
+        boolean asksAll = !log.equals(logId) || askedNumber != membershipNumber()
+                || nowNanos - allAskedNanos > QUICKEST_NANOS_MAX;
         logId = log;
         answered = 0;
         askedNumber = membershipNumber();
@@ -193,15 +204,16 @@ public final class ReadIndexRequests {
         highest = lastOfFormer;
         repeated = false;
         waitNanos = Math.clamp(roundTrip.rtoNanos(), REPEAT_NANOS_MIN, REPEAT_NANOS_MAX);
-        send(nowNanos, effects);
+        send(asksAll ? ALL : quickest, nowNanos, effects);
     }
 
-    /** Asks all acceptors that have not answered. */
-    private void send(long nowNanos, Effects effects) {
+    /** Asks those of some acceptors that have not answered. */
+    private void send(int acceptors, long nowNanos, Effects effects) {
+        allAskedNanos = acceptors == ALL ? nowNanos : allAskedNanos;
         sentNanos = nowNanos;
         ReadIndexRequest request = new ReadIndexRequest(number, logId);
         for (int acceptor = 0; acceptor < layout.acceptors(); acceptor++) {
-            if (!hasAnswered(acceptor) && layout.acceptorIds().contains(acceptor)) {
+            if ((acceptors & 1 << acceptor) != 0 && !hasAnswered(acceptor) && layout.acceptorIds().contains(acceptor)) {
                 effects.send(layout.acceptor(acceptor), request);
             }
         }

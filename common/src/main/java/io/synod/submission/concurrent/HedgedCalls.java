@@ -89,6 +89,13 @@ public final class HedgedCalls {
         }
     }
 
+    /** Returns how long {@link #first} waits for one node before it calls the next, in nanoseconds. */
+    public long waitNanos() {
+        synchronized (hedging) {
+            return hedging.waitNanos();
+        }
+    }
+
     /** As {@link #first(List, Call, Consumer)}, for answers that need not be closed. */
     public <N, R> List<Outcome<N, R>> first(List<? extends N> nodes, Call<N, R> call) throws InterruptedException {
         return first(nodes, call, unused -> {});

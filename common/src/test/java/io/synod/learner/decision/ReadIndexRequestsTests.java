@@ -83,13 +83,28 @@ class ReadIndexRequestsTests {
         answer(0, first, 0);
         answer(1, first, 0);
         assertThat(served()).containsExactly(first);
-        assertThat(harness.sent(ReadIndexRequest.class)).hasSize(6).last().extracting(ReadIndexRequest::number)
+        assertThat(harness.sent(ReadIndexRequest.class)).hasSize(5).last().extracting(ReadIndexRequest::number)
                 .isEqualTo(later);
         answer(2, first, 0);
         answer(0, later, 0);
         assertThat(served()).as("the first question's answers do not count").containsExactly(first);
         answer(1, later, 0);
         assertThat(served()).containsExactly(first, later);
+    }
+
+    @Test
+    void theOtherAcceptorsAreAskedWhenOneOfTheQuickestFallsSilent() {
+        long first = ask();
+        answer(0, first, 0);
+        answer(2, first, 0);
+        long second = ask();
+        answer(0, second, 0);
+        assertThat(harness.sent(ReadIndexRequest.class)).hasSize(3 + 2);
+        harness.now += 5_000_000;
+        harness.round();
+        assertThat(harness.sent(ReadIndexRequest.class)).hasSize(3 + 2 + 2);
+        answer(1, second, 0);
+        assertThat(served()).containsExactly(first, second);
     }
 
     @Test

@@ -46,7 +46,8 @@ class ConnectionConfiguration implements WebSocketConfigurer {
     @Bean
     MeterBinder connectionMetrics() {
         return registry -> Gauge.builder("paxos.learner.connections", connections, Connections::count)
-                .description("Applications that are connected by URL").register(registry);
+                .description("Applications that are connected by URL, or read streams over a lasting connection")
+                .register(registry);
     }
 
     @Override

@@ -19,6 +19,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,55 @@ class UpdateTests {
             assertThatIllegalArgumentException().isThrownBy(log::streamNamed);
             assertThatIllegalArgumentException().isThrownBy(() -> log.stream("seat-*").update(_ -> Append.empty()));
             assertThatIllegalArgumentException().isThrownBy(() -> log.stream().update(_ -> Append.empty()));
+        }
+    }
+
+    @Test
+    void updatesOfOneStreamTakeTurnsAndEachGetsItsOwnBytes() {
+        try (Synod synod = open()) {
+            AtomicInteger decisions = new AtomicInteger();
+            try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+                for (int i = 0; i < 100; i++) {
+                    threads.execute(() -> synod.log(Codec.BYTES).streamNamed("count").update(history -> {
+                        decisions.incrementAndGet();
+                        byte last = history.values().isEmpty() ? 0 : history.values().getLast()[0];
+                        byte first = history.values().isEmpty() ? 1 : history.values().getFirst()[0]++;
+                        return Append.of(new byte[] {(byte) (last + first)});
+                    }));
+                }
+            }
+            assertThat(synod.log(Codec.BYTES).streamNamed("count").read().values().getLast()).containsExactly(100);
+            // A turn that a slow machine keeps for a second lets the next update in.
+            assertThat(decisions).hasValueBetween(100, 120);
+        }
+    }
+
+    @Test
+    void t16AnExceptionEndsAnUpdateOnlyIfItsHistoryIsConfirmed() {
+        try (Synod synod = open()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            assertThatThrownBy(() -> log.streamNamed("account").update(history -> {
+                if (history.values().isEmpty()) {
+                    log.append(Append.of("deposit").to("account")).join();
+                }
+                throw new IllegalStateException(history.values().toString());
+            })).hasMessage("[deposit]");
+        }
+    }
+
+    @Test
+    void t17ARetryDoesNotSeeWhatWasErasedMeanwhile() {
+        try (Synod synod = open()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            log.append(Append.of("secret").to("user")).join();
+            var _ = log.streamNamed("user").update(history -> {
+                if (history.values().equals(List.of("secret"))) {
+                    var _ = log.erase("user");
+                    log.append(Append.of("rival").to("user")).join();
+                }
+                return Append.of(history.hasErased() + " " + history.values());
+            });
+            assertThat(log.streamNamed("user").read().values()).containsExactly("rival", "true [rival]");
         }
     }
 

@@ -221,7 +221,7 @@ class LimitedTokenTests {
             }
             case "readExtent" -> door.hides("");
             case "subscribe" -> probeSubscription(door);
-            case "readValues", "readBinaryPage" -> {
+            case "readValues", "readBinaryPage", "readLocalBinaryPage" -> {
                 for (String type : List.of("*/*", "application/x-ndjson")) {
                     refusesWideReads(door, "Accept", type);
                     door.admitsOnlyOwner("?stream=secret*", "", "Accept", type);

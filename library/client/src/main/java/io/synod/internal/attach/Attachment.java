@@ -12,6 +12,7 @@ import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.read.local.LocalLog;
 import io.synod.internal.remote.ConnectedLearner;
+import io.synod.internal.remote.LineEndpoint;
 import io.synod.internal.remote.RemoteConnection;
 import io.synod.internal.remote.RemoteLogAccess;
 import io.synod.internal.remote.RemoteSubmitter;
@@ -94,6 +95,7 @@ public record Attachment(Clients clients, Learners learners, Path scratch, Runna
         ServiceCalls calls = cluster.calls(null);
         KeyCheck keys = new KeyCheck(cluster, calls,
                 text -> System.getLogger(KeyCheck.class.getName()).log(System.Logger.Level.WARNING, text));
+        LineEndpoint.Pool lines = new LineEndpoint.Pool(calls);
         return ofNodes(() -> {
             Duration deadline = cluster.time("paxos.client.deadline");
             ClientSettings settings = cluster.clientSettings();
@@ -103,8 +105,9 @@ public record Attachment(Clients clients, Learners learners, Path scratch, Runna
             ClientNode node = ClientNode.of(cluster, role);
             node.addOutputs(keys::onOutput);
             return node;
-        }, Learners.of(cluster, calls), temporaryDirectory(), () -> {
+        }, Learners.of(cluster, calls, lines::to), temporaryDirectory(), () -> {
             keys.close();
+            lines.close();
             calls.closeClient();
         });
     }

@@ -1,6 +1,7 @@
 package io.synod.internal.read;
 
 import io.synod.internal.Failure;
+import io.synod.internal.read.learner.CalledLearner;
 import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.Learners;
@@ -13,6 +14,8 @@ import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class LogPages {
 
     private static final int HEAD_BYTES = LogPosition.BYTES + 3 * Long.BYTES;
-
-    /**
-     * Where a read has ended.
-     *
-     * @param isComplete false if the read reached back to the earliest value, and retention may have dropped earlier
-     *     ones of the streams
-     * @param hasOmittedErased whether a forward read may have left out an erased value of the streams
-     */
-    public record End(LogId log, LogPosition next, boolean isComplete, boolean hasOmittedErased) {}
 
     private record Page(LearnerCalls learner, LogPosition next, long first, long last, LogId log, PageLosses losses,
             ByteBuffer frame) {}
@@ -56,9 +50,8 @@ public final class LogPages {
      *
      * @throws Failure if no learner gives that
      */
-    public End read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
-        Page page = page(null, log, Map.of("from", from), Demand.ERASURES);
-        return readOn(page, !from.equals("earliest") || !page.losses.mayHaveDropped(), consumer);
+    public ReadEnd read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
+        return read(log, from, false, null, consumer);
     }
 
     /**
@@ -66,20 +59,37 @@ public final class LogPages {
      *
      * @throws Failure.LogGone if no such learner answers, and another learner does
      */
-    public End readWhole(LogFeed.Consumer consumer) throws InterruptedException {
-        return readOn(page(null, LogId.UNKNOWN, Map.of("from", "earliest"), Demand.WHOLE), true, consumer);
+    public ReadEnd readWhole(LogFeed.Consumer consumer) throws InterruptedException {
+        return read(LogId.UNKNOWN, "earliest", true, null, consumer);
     }
 
-    private End readOn(Page first, boolean isComplete, LogFeed.Consumer consumer) throws InterruptedException {
-        Page page = first;
-        boolean hasOmittedErased = page.losses.hasOmittedErased();
-        give(page, consumer);
-        while (page.next.instance() <= first.last) {
-            page = page(page.learner, page.log, Map.of("from", page.next.toString()), Demand.ERASURES);
-            hasOmittedErased |= page.losses.hasOmittedErased();
+    /**
+     * Reads from a position on.
+     *
+     * @param needsWhole whether only a learner that has dropped no value of the streams may answer
+     * @param seen how far the read must at least come; null to read up to the present
+     * @throws Failure if no learner gives that
+     */
+    public ReadEnd read(LogId log, String from, boolean needsWhole, @Nullable LogEnd seen, LogFeed.Consumer consumer)
+            throws InterruptedException {
+        Page page = page(null, query(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
+        boolean isComplete = !from.equals("earliest") || !page.losses.mayHaveDropped();
+        boolean hasOmittedErased = false;
+        boolean mayPassErasure = false;
+        LogEnd end = new LogEnd(page.log, page.last);
+        while (true) {
             give(page, consumer);
+            hasOmittedErased |= page.losses.hasOmittedErased();
+            mayPassErasure |= page.losses.mayPassErasure();
+            if (page.next.instance() > end.instance()) {
+                boolean hasMoved = from.equals("earliest") || !page.next.equals(LogPosition.parse(from));
+                long served = hasMoved ? page.next.instance() : page.last + 1;
+                return new ReadEnd(page.log, page.next, served, isComplete, hasOmittedErased, mayPassErasure);
+            }
+            // The first page has said where the read ends, so the other pages need no read index.
+            page = page(page.learner, query(page.log, page.next.toString(), end), Demand.ERASURES);
+            end = page.log.equals(end.log()) ? end : new LogEnd(page.log, page.last);
         }
-        return new End(page.log, page.next, isComplete, hasOmittedErased);
     }
 
     /**
@@ -88,20 +98,25 @@ public final class LogPages {
      * @param wanted tells how many more values the consumer wants; it may pass over some
      * @throws Failure if no learner answers
      */
-    public End readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
+    public ReadEnd readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
         LogId log = LogId.UNKNOWN;
         String before = "latest";
         LearnerCalls learner = null;
+        LogEnd seen = null;
         while (true) {
-            Page page = page(learner, log, Map.of("from", before, "order", "newest", "limit",
-                    Long.toString(Math.min(wanted.getAsLong(), 10_000))), Demand.NOTHING);
+            Map<String, String> query = query(log, before, seen);
+            query.put("order", "newest");
+            query.put("limit", Long.toString(Math.min(wanted.getAsLong(), 10_000)));
+            Page page = page(learner, query, Demand.NOTHING);
             give(page, consumer);
             long left = wanted.getAsLong();
             if (left <= 0 || !new LogPosition(page.first, 0).isBefore(page.next)) {
-                return new End(page.log, page.next, left <= 0 || !page.losses.mayHaveDropped(), false);
+                return new ReadEnd(page.log, page.next, page.last + 1, left <= 0 || !page.losses.mayHaveDropped(),
+                        false, true);
             }
             learner = page.learner;
             log = page.log;
+            seen = new LogEnd(page.log, page.last);
             before = page.next.toString();
         }
     }
@@ -121,22 +136,53 @@ public final class LogPages {
         }
     }
 
-    /**
-     * @param first the learner to ask first; null for any. One read stays with one learner while that answers, since
-     *     learners may have retained different parts
-     */
-    private Page page(@Nullable LearnerCalls first, LogId log, Map<String, String> parameters, Demand demand)
-            throws InterruptedException {
-        Map<String, String> query = new LinkedHashMap<>(parameters);
+    private Map<String, String> query(LogId log, String from, @Nullable LogEnd seen) {
+        Map<String, String> query = new LinkedHashMap<>();
+        query.put("from", from);
         if (log.isKnown()) {
             query.put("log", log.toString());
         }
         if (!streams.isEmpty()) {
             query.put("stream", String.join("\n", streams));
         }
+        if (seen != null) {
+            query.put(LearnerCalls.SEEN, Long.toString(seen.instance()));
+            query.put(LearnerCalls.SEEN_IN, seen.log().toString());
+        }
+        return query;
+    }
+
+    /**
+     * Gets a page on the calling thread if a lasting connection gives it in time, and otherwise asks the learners side
+     * by side.
+     *
+     * @param first the learner to ask first; null for any. One read stays with one learner while that answers, since
+     *     learners may have retained different parts
+     */
+    private Page page(@Nullable LearnerCalls first, Map<String, String> query, Demand demand)
+            throws InterruptedException {
+        List<LearnerCalls> all = learners.beginningWith(first);
+        int tried = all.size() == 1 ? 0 : first == null ? all.size() : 1;
+        for (int i = 0; i < tried && all.get(i) instanceof CalledLearner learner; i++) {
+            try {
+                byte[] bytes = learner.pageIfConnected(query, Duration.ofNanos(learners.reads().waitNanos()));
+                if (bytes != null) {
+                    return parse(bytes, learner, query, demand);
+                }
+            } catch (IOException e) {
+                // This learner is asked again last, and its failure is reported if no other learner answers.
+                Collections.rotate(all, -i - 1);
+                break;
+            }
+        }
+        return pageAtAny(all, query, demand);
+    }
+
+    private Page pageAtAny(List<LearnerCalls> all, Map<String, String> query, Demand demand)
+            throws InterruptedException {
         Failure failure = null;
-        for (HedgedCalls.Outcome<LearnerCalls, Page> outcome : learners.reads()
-                .<LearnerCalls, Page>first(learners.beginningWith(first), learner -> pageAt(learner, query, demand))) {
+        for (HedgedCalls.Outcome<LearnerCalls, Page> outcome : learners.reads().<LearnerCalls, Page>first(all,
+                learner -> parse(learner.page(query), learner, query, demand))) {
             if (outcome instanceof HedgedCalls.Answered(var unused, Page page)) {
                 return page;
             }
@@ -154,13 +200,14 @@ public final class LogPages {
         if (told != null) {
             return told;
         }
-        Page page = pageAt(learner, Map.of("from", "latest", "limit", "1"), Demand.NOTHING);
+        Map<String, String> query = Map.of("from", "latest", "limit", "1");
+        Page page = parse(learner.page(query), learner, query, Demand.NOTHING);
         return new LogEnd(page.log, page.last);
     }
 
-    private static Page pageAt(LearnerCalls learner, Map<String, String> query, Demand demand)
+    private static Page parse(byte[] bytes, LearnerCalls learner, Map<String, String> query, Demand demand)
             throws IOException, InterruptedException {
-        ByteBuffer in = ByteBuffer.wrap(learner.page(query));
+        ByteBuffer in = ByteBuffer.wrap(bytes);
         if (in.remaining() < HEAD_BYTES) {
             throw new IOException("its answer is cut short");
         }
@@ -172,7 +219,7 @@ public final class LogPages {
         if (losses == null) {
             // A learner of 0.4.0 or earlier knows only what the log as a whole has lost.
             losses = new PageLosses(first > 1,
-                    demand != Demand.NOTHING && query.containsKey("stream") && hasErasure(learner));
+                    demand != Demand.NOTHING && query.containsKey("stream") && hasErasure(learner), true);
         }
         if (demand == Demand.WHOLE && losses.mayHaveDropped()) {
             throw new LearnerCalls.NotOpenedException(new Disconnection(HttpURLConnection.HTTP_GONE, learner

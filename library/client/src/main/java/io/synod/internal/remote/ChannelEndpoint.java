@@ -45,6 +45,7 @@ public final class ChannelEndpoint implements Endpoint {
                     into == null ? Math.clamp(head.bodyBytes(), 0, 2 << 20) : 0);
             new ChannelInput(channel, head.bodyBytes(), waitNanos)
                     .transferTo(into != null && status == HttpURLConnection.HTTP_OK ? into : body);
+            channel.closeLazily();
             return new Reply(status, name -> head.headers().getOrDefault(name, ""), body.toByteArray());
         }
 
@@ -135,7 +136,9 @@ public final class ChannelEndpoint implements Endpoint {
             throws IOException, InterruptedException {
         Channel channel = line.open(Channel.Kind.CALL, request.toMessage());
         try {
-            upload(body, channel, waitNanos);
+            if (body.bytes() > 0) {
+                upload(body, channel, waitNanos);
+            }
             CallHead head = CallHead.take(channel, waitNanos);
             return new Begun(line, channel, Integer.parseInt(head.line()), head, waitNanos);
         } catch (IOException | InterruptedException | RuntimeException e) {

@@ -90,9 +90,14 @@ final class Line implements Multiplexer.End {
         channels.end(host + ": " + why);
     }
 
+    /** Has what is queued sent, and the line ended then. The call does not wait. */
+    void finish(String why) {
+        channels.end(why);
+    }
+
     /** Sends what is queued, if that is quick, and ends the line. */
     void close(String why) throws InterruptedException {
-        channels.end(why);
+        finish(why);
         writer.join(LAST_FRAMES_MAX);
     }
 

@@ -80,7 +80,11 @@ final class InProcessLearner implements LearnerCalls {
 
     @Override
     public byte[] page(Map<String, String> query) throws IOException, InterruptedException {
-        return read(learner -> new BinaryPages(learner.log(), new StreamChecks(learner)).page(parametersOf(query)));
+        return read(learner -> {
+            BinaryPages pages = new BinaryPages(learner.log(), new StreamChecks(learner));
+            return query.containsKey(SEEN) ? pages.localPage(parametersOf(query))
+                    : pages.page(parametersOf(query), false);
+        });
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.HttpRole;
 import io.synod.learner.state.ObjectHistory;
+import io.synod.node.connection.ChannelExchange;
 import io.synod.node.http.Call;
 import io.synod.node.http.Parameter;
 import io.synod.node.http.ServedNode;
@@ -20,6 +21,7 @@ import io.synod.node.learner.peer.PeerServer;
 import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamPages;
+import io.synod.protocol.stream.PagePaths;
 import io.synod.protocol.stream.StreamListing;
 import java.util.List;
 import java.util.Objects;
@@ -72,14 +74,13 @@ final class PeerApi {
                         ObjectHistory history = served.learner().states().historyOf(request.text("name"));
                         request.bytes(history == null ? new byte[0] : history.toBytes());
                     }),
-            call("GET", "/peer/values", "readBinaryPage", "A page of the log")
-                    .limitedBy(request -> request.rights().requireRead(request.query()))
-                    .parameter(text(QUERY, "from", "Where to begin"))
-                    .parameter(integer(QUERY, "limit", "How many values at most"))
-                    .parameter(texts("stream", "Only the values of these streams"))
-                    .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG)
+            pageCall(PagePaths.LINEARIZABLE, "readBinaryPage", "A page of the log")
                     .handledBy(served -> request -> request
-                            .bytes(new BinaryPages(served.learner().log(), checks(served)).page(request.query()))),
+                            .bytes(pages(served).page(request.query(), ChannelExchange.hasReadIndex(request)))),
+            pageCall(PagePaths.LOCAL, "readLocalBinaryPage", "A page of the log, for which no quorum is asked")
+                    .parameter(number(QUERY, "seen", "The last instance that the caller has seen"))
+                    .parameter(text(QUERY, "seenIn", "The id of the log in which the caller has seen it"))
+                    .handledBy(served -> request -> request.bytes(pages(served).localPage(request.query()))),
             call("GET", HttpStreamCalls.ENVELOPES_PATH, "readEnvelopes", "Decided instances without their values")
                     .parameter(number(QUERY, "from", "The first instance").required()).parameter(LOG.required())
                     .handledBy(served -> request -> request
@@ -104,6 +105,18 @@ final class PeerApi {
 
     private static Call call(String method, String path, String id, String summary) {
         return new Call(method, path, id, summary).at(LEARNER).unpublished().answer(200, summary, bytes(Call.BYTES));
+    }
+
+    private static Call pageCall(String path, String id, String summary) {
+        return call("GET", path, id, summary).limitedBy(request -> request.rights().requireRead(request.query()))
+                .parameter(text(QUERY, "from", "Where to begin"))
+                .parameter(integer(QUERY, "limit", "How many values at most"))
+                .parameter(texts("stream", "Only the values of these streams"))
+                .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG);
+    }
+
+    private static BinaryPages pages(ServedNode served) {
+        return new BinaryPages(served.learner().log(), checks(served));
     }
 
     private static PeerServer server(ServedNode served) {

@@ -13,7 +13,6 @@ import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -26,9 +25,6 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
 
     private static final Logger log = Logger.of(ApplicationConnection.class);
     private static final int MALFORMED = 1_002;
-    private static final int CALLS_AT_A_TIME_MAX = 32;
-    private static final int WAITING_CALLS_MAX = 4_096;
-
     /** The library has two sessions, and the thread of an ended session's channel may linger for a moment. */
     private static final int SESSIONS_MAX = 16;
 
@@ -40,6 +36,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final Connections all;
     private final Connections.Handshake handshake;
     private final SubscriberSocket socket;
+    private final CallQueue calls;
     private final Multiplexer channels = new Multiplexer(this);
     private final Semaphore sessions = new Semaphore(SESSIONS_MAX);
     private final AtomicReference<@Nullable Closing> closing = new AtomicReference<>();
@@ -47,14 +44,12 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private volatile @Nullable Thread writer;
     private volatile long heardNanos = System.nanoTime();
 
-    /** This object's monitor guards these two fields. */
-    private final ArrayDeque<Channel> waitingCalls = new ArrayDeque<>();
-    private int runningCalls;
 
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
         this.all = all;
         this.handshake = handshake;
         this.socket = socket;
+        this.calls = new CallQueue(all.threads(), all::askReadIndex, this::answer);
     }
 
     /** Takes a binary message of the WebSocket. One thread at a time calls this method, which does not wait. */
@@ -63,6 +58,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         try {
             if (channels.isOpen()) {
                 channels.receive(message);
+                calls.beginAdded(heardNanos);
             }
             if (channels.bufferedBytes() > BUFFERED_BYTES_MAX) {
                 end(MALFORMED, "the application sends beyond its windows, or takes no answers");
@@ -105,6 +101,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         } finally {
             writer = null;
             end(SubscriptionEnd.Kind.FAILED);
+            calls.expireAll();
             close(Objects.requireNonNull(closing.get()));
             gone.countDown();
         }
@@ -128,6 +125,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         if (System.nanoTime() - heardNanos > all.silenceNanosMax()) {
             end(SubscriptionEnd.Kind.SILENT);
         }
+        calls.expire(System.nanoTime());
         return HeartbeatMessages.write(all.heartbeat());
     }
 
@@ -138,7 +136,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
 
     @Override
     public void onOpened(Channel channel, Channel.Kind kind) {
-        if (!(kind == Channel.Kind.CALL ? takeCall(channel) : takeSession(channel))) {
+        if (!(kind == Channel.Kind.CALL ? calls.add(channel) : takeSession(channel))) {
             channel.close(SubscriptionEnd.Kind.OVERLOADED.code(), "this connection has too many channels");
         }
     }
@@ -157,27 +155,10 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         return true;
     }
 
-    private synchronized boolean takeCall(Channel channel) {
-        if (runningCalls == CALLS_AT_A_TIME_MAX) {
-            return waitingCalls.size() < WAITING_CALLS_MAX && waitingCalls.add(channel);
-        }
-        runningCalls++;
-        all.threads().execute(() -> {
-            for (Channel next = channel; next != null; next = nextCall()) {
-                answer(next);
-            }
-        });
-        return true;
-    }
-
-    private synchronized @Nullable Channel nextCall() {
-        runningCalls -= waitingCalls.isEmpty() ? 1 : 0;
-        return waitingCalls.poll();
-    }
-
-    private void answer(Channel channel) {
+    private void answer(CallQueue.Turn turn) {
+        Channel channel = turn.channel();
         serve(channel, () -> {
-            ChannelExchange exchange = ChannelExchange.read(channel, handshake);
+            ChannelExchange exchange = ChannelExchange.read(channel, handshake, turn.hasReadIndex());
             Caller caller = handshake.caller();
             if (caller != null && !caller.isValid()) {
                 // The guard would count each call until the token's watch has noticed as a wrong try.
@@ -188,6 +169,11 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
                 all.calls().serve(exchange);
             }
             exchange.finish();
+            if (calls.hasSeveralRunning()) {
+                // The other calls are mostly as short as this one, and their answers can share a message with it.
+                Thread.yield();
+            }
+            channels.sendQueued();
         });
     }
 

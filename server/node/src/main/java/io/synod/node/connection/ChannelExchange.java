@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ public final class ChannelExchange implements Exchange {
     private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
     /** A request has no fragment. A learner that forwards a call would drop what follows its sign, after the check. */
-    private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!-~&&[^#]]*)");
+    private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!\"$-~]*)");
 
     private final Channel channel;
     private final Connections.Handshake handshake;
@@ -37,20 +38,27 @@ public final class ChannelExchange implements Exchange {
     private final String target;
     private final InputStream body;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final String path;
+    private final boolean hasReadIndex;
     private int status;
+    private @Nullable ChannelOutput answer;
+    private long answerBytes;
     private boolean isHandedOver;
 
-    private ChannelExchange(Channel channel, Connections.Handshake handshake, CallHead head, Matcher line) {
+    private ChannelExchange(Channel channel, Connections.Handshake handshake, CallHead head, Matcher line,
+            boolean hasReadIndex) {
+        this.hasReadIndex = hasReadIndex;
         this.channel = channel;
         this.handshake = handshake;
         this.head = head;
         this.method = line.group(1);
         this.target = line.group(2);
+        this.path = target.split("\\?", 2)[0];
         this.body = new ChannelInput(channel, head.bodyBytes(), SILENCE_NANOS_MAX);
     }
 
     /** Waits for the head of a request. */
-    static ChannelExchange read(Channel channel, Connections.Handshake handshake)
+    static ChannelExchange read(Channel channel, Connections.Handshake handshake, boolean hasReadIndex)
             throws IOException, InterruptedException {
         CallHead head = CallHead.take(channel, SILENCE_NANOS_MAX);
         Matcher line = LINE.matcher(head.line());
@@ -60,7 +68,12 @@ public final class ChannelExchange implements Exchange {
         // A call has the rights of its connection, and cannot become a WebSocket itself.
         head.headers().remove("Upgrade");
         head.headers().compute("Authorization", (name, own) -> handshake.authorization());
-        return new ChannelExchange(channel, handshake, head, line);
+        return new ChannelExchange(channel, handshake, head, line, hasReadIndex);
+    }
+
+    /** Returns whether the learner has reached a read index that it asked for after a request had come. */
+    public static boolean hasReadIndex(Request request) {
+        return request.exchange() instanceof ChannelExchange own && own.hasReadIndex;
     }
 
     /**
@@ -83,7 +96,9 @@ public final class ChannelExchange implements Exchange {
     }
 
     void finish() {
-        if (!isHandedOver) {
+        if (answer != null && answer.written() == answerBytes) {
+            channel.closeLazily();
+        } else if (!isHandedOver) {
             channel.close(Channel.NORMAL, "");
         }
     }
@@ -96,7 +111,7 @@ public final class ChannelExchange implements Exchange {
     /** No path that an application calls needs an escape, so the guard and the table see the same characters. */
     @Override
     public String path() {
-        return target.split("\\?", 2)[0];
+        return path;
     }
 
     @Override
@@ -137,7 +152,10 @@ public final class ChannelExchange implements Exchange {
 
     @Override
     public void setHeader(String name, String value) {
-        headers.put(name, value);
+        // The other headers are for browsers and caches, and would be most of a small answer.
+        if (name.startsWith("Synod-")) {
+            headers.put(name, value);
+        }
     }
 
     @Override
@@ -148,11 +166,16 @@ public final class ChannelExchange implements Exchange {
     @Override
     public OutputStream begin(int newStatus, long length) {
         status = newStatus;
-        Map<String, String> own = new TreeMap<>(headers);
-        // The other headers are for browsers and caches, and would be most of a small answer.
-        own.keySet().removeIf(name -> !name.startsWith("Synod-"));
-        channel.post(new CallHead(Integer.toString(status), method.equals("HEAD") ? 0 : length, own).toMessage());
-        return new ChannelOutput(channel, SILENCE_NANOS_MAX);
+        answerBytes = method.equals("HEAD") ? 0 : length;
+        ByteBuffer begun = new CallHead(Integer.toString(status), answerBytes, headers).toMessage();
+        ChannelOutput output = new ChannelOutput(channel, SILENCE_NANOS_MAX);
+        // A caller that still uploads waits for the channel's end, and so does one that knows no length.
+        if (answerBytes > 0 && head.bodyBytes() == 0) {
+            channel.cork();
+            answer = output;
+        }
+        channel.post(begun);
+        return output;
     }
 
     @Override

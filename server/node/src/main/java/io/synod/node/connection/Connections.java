@@ -5,6 +5,7 @@ import io.synod.cluster.BufferSizes;
 import io.synod.connection.Channel;
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.connection.Multiplexer;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.ServerNode;
 import io.synod.node.access.Caller;
 import io.synod.node.access.Rights;
@@ -21,6 +22,7 @@ import io.synod.protocol.LogId;
 import io.synod.submission.concurrent.ByteBudget;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -118,6 +120,10 @@ public final class Connections implements AutoCloseable {
 
     Executor threads() {
         return threads;
+    }
+
+    CompletableFuture<ReadIndex> askReadIndex() {
+        return node.learner().readIndexes().ask();
     }
 
     CallServer calls() {

@@ -167,11 +167,28 @@ public final class Request {
     }
 
     private @Nullable Parameter declared(String name) {
-        return call == null ? null
-                : call.parameters().stream().filter(one -> one.name().equals(name)).findAny().orElse(null);
+        for (Parameter parameter : call == null ? List.<Parameter>of() : call.parameters()) {
+            if (parameter.name().equals(name)) {
+                return parameter;
+            }
+        }
+        return null;
+    }
+
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next == '%' || next == '+' || next > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String decode(String text) {
+        if (isPlain(text)) {
+            return text;
+        }
         try {
             // URLDecoder would replace bytes that are no UTF-8, and so make one name of two.
             byte[] bytes = URLDecoder.decode(text, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);

@@ -154,6 +154,7 @@ public final class LearnerPart implements RolePart {
                 checkpoints, scheduler);
         this.erasureRecord = new KeptErasures(configuration.isDurable() ? configuration.directory() : null,
                 log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
+        log.erasures().recover(role.logState().lastErasure());
         this.erasureFetcher = new ErasureFetcher(erasureRecord, log, store, host.isAlone() ? null : peers, scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
         this.eraser = new Eraser(role, loop, log, store, checkpoints, index, backups, erasureRecord, scheduler);

@@ -4,6 +4,7 @@ import io.synod.model.History;
 import io.synod.model.Read;
 import io.synod.model.Selection;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.reading.BinaryPages;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.membership.Continuation;
@@ -38,10 +39,11 @@ public final class Reads implements ClusterListener {
      * @param delivered the last instance that the learner had delivered
      * @param beginning the instance before which the learner says that no selected value lies (rule T10)
      * @param hasOmittedErased whether the learner says that it has left out an erased value
+     * @param mayPassErasure whether the learner says that earlier pages may have values that are erased by now
      */
     record Page(LogId log, LogPosition from, LogPosition next, List<Entry> entries,
             NavigableMap<LogPosition, List<String>> erased,
-            long delivered, long beginning, boolean hasOmittedErased) {
+            long delivered, long beginning, boolean hasOmittedErased, boolean mayPassErasure) {
 
         /** Whether the learner had nothing further. */
         boolean isAtEnd() {
@@ -120,6 +122,7 @@ public final class Reads implements ClusterListener {
         List<Entry> entries = new ArrayList<>();
         NavigableMap<LogPosition, List<String>> erased = new TreeMap<>();
         boolean hasOmittedErased = false;
+        long last = log.last();
         do {
             Pages.Page page =
                     service.pages().read(from == null ? LogId.UNKNOWN : from.log(), next, PAGE_VALUES_MAX, filter);
@@ -136,7 +139,8 @@ public final class Reads implements ClusterListener {
             hasOmittedErased |= page.hasOmittedErased();
         } while (next.instance() <= through);
         return new Page(log.logId(), first, next, entries, erased, log.last(),
-                log.origins().mayBeginBefore(filter, log.first()) ? 1 : log.first(), hasOmittedErased);
+                log.origins().mayBeginBefore(filter, log.first()) ? 1 : log.first(), hasOmittedErased,
+                BinaryPages.mayPassErasure(log, from == null ? null : first, last));
     }
 
     private void record(Read read, Page page, boolean isLinearizable) {

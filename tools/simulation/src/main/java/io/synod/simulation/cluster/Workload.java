@@ -18,6 +18,7 @@ import io.synod.simulation.call.LogWitness;
 import io.synod.simulation.call.Reads;
 import io.synod.simulation.call.StreamConsumer;
 import io.synod.simulation.call.StreamReader;
+import io.synod.simulation.call.StreamUpdater;
 import io.synod.simulation.call.UrlConnection;
 import io.synod.simulation.call.UrlProbe;
 import io.synod.simulation.call.ValueMaker;
@@ -48,6 +49,7 @@ public final class Workload implements ClusterListener {
 
     /** So many of the clients' hosts run a given consumer. */
     private static final double CONSUMER_SHARE = 0.4;
+    private static final double UPDATER_SHARE = 0.5;
 
     private final Options options;
     private final Cluster cluster;
@@ -92,6 +94,10 @@ public final class Workload implements ClusterListener {
         client.add(user);
         if (options.load().streams() > 0) {
             client.add(new StreamReader(client, reads, random.fork("reader")));
+            SeededRandom ofUpdates = random.fork("updates");
+            if (ofUpdates.chance(UPDATER_SHARE)) {
+                client.add(new StreamUpdater(client, shared.history(), reads, writes, ofUpdates));
+            }
             for (Write.Consumer consumer : StreamConsumer.ALL) {
                 SeededRandom own = random.fork("consumer " + consumer.name());
                 if (own.chance(CONSUMER_SHARE)) {

@@ -8,6 +8,7 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.state.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.PagePaths;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
@@ -16,8 +17,10 @@ import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** A learner in another process, as far as it gets the same calls by HTTP and within a connection. */
@@ -37,7 +40,24 @@ public abstract class CalledLearner implements LearnerCalls {
 
     @Override
     public byte[] page(Map<String, String> query) throws IOException {
-        return get("/peer/values", query);
+        ServiceCalls.Answer answer = endpoint.call(pathOfPage(query), null, ANSWER_MAX);
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && query.containsKey(SEEN)) {
+            // A learner of 0.4.0 has only linearizable pages.
+            Map<String, String> linearizable = new LinkedHashMap<>(query);
+            linearizable.keySet().removeAll(Set.of(SEEN, SEEN_IN));
+            return page(linearizable);
+        }
+        return bodyOf(answer);
+    }
+
+    /** Asks for a {@link #page} as {@link Endpoint#callIfConnected} does; returns null if nothing was sent. */
+    public byte @Nullable [] pageIfConnected(Map<String, String> query, Duration wait) throws IOException {
+        ServiceCalls.Answer answer = endpoint.callIfConnected(pathOfPage(query), wait);
+        return answer == null ? null : bodyOf(answer);
+    }
+
+    private static String pathOfPage(Map<String, String> query) {
+        return (query.containsKey(SEEN) ? PagePaths.LOCAL : PagePaths.LINEARIZABLE) + "?" + encode(query);
     }
 
     @Override
@@ -84,8 +104,9 @@ public abstract class CalledLearner implements LearnerCalls {
     }
 
     protected static String encode(Map<String, String> query) {
-        return query.entrySet().stream().map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
-                .collect(Collectors.joining("&"));
+        StringJoiner text = new StringJoiner("&");
+        query.forEach((name, value) -> text.add(name + "=" + encode(value)));
+        return text.toString();
     }
 
     private static String encode(String text) {

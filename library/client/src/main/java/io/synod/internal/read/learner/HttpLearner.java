@@ -25,7 +25,12 @@ public final class HttpLearner extends CalledLearner {
     private final AtomicLong heardNanos = new AtomicLong(System.nanoTime());
 
     HttpLearner(ServiceCalls calls, PeerAddress address) {
-        super(new HttpEndpoint(calls, address));
+        this(calls, address, new HttpEndpoint(calls, address));
+    }
+
+    /** @param endpoint makes the calls to that address */
+    HttpLearner(ServiceCalls calls, PeerAddress address, Endpoint endpoint) {
+        super(endpoint);
         this.calls = calls;
         this.address = address;
     }

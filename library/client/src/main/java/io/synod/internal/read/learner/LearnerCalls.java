@@ -17,6 +17,9 @@ public interface LearnerCalls extends SnapshotCalls {
 
     /** Stands for the log's last erasure in place of an instance. */
     long LATEST_ERASURE = -1;
+    /** With these parameters, a page needs to have only that log up to that instance (rule T16). */
+    String SEEN = "seen";
+    String SEEN_IN = "seenIn";
 
     /** The frames of a binary subprotocol that a learner sends. One thread takes them, and any may close them. */
     interface Subscription extends AutoCloseable {
@@ -96,7 +99,7 @@ public interface LearnerCalls extends SnapshotCalls {
     byte[] state() throws IOException, InterruptedException;
 
     /**
-     * Returns a page of the log, in the layout of {@code /peer/values}.
+     * Returns a page of the log, in the layout of {@code /peer/values}. It is linearizable without {@link #SEEN}.
      *
      * @throws NotOpenedException if the learner refuses, with the status of HTTP
      */

@@ -1,6 +1,7 @@
 package io.synod.internal.read.learner;
 
 import io.synod.cluster.ClusterFile;
+import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
@@ -12,7 +13,6 @@ import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import io.synod.cluster.http.Endpoint;
 
 /** The learners that the library reads from. Those in other processes follow the changes of members. Thread-safe. */
 public final class Learners {
@@ -35,6 +36,8 @@ public final class Learners {
     private final Set<LogId> left = new HashSet<>();
     private volatile Known known;
     private final boolean spreads;
+    /** Counts round to the learner that gets all short reads, which then share messages and read indexes. */
+    private final int home;
     private final HedgedCalls subscriptions = new HedgedCalls();
     private final HedgedCalls reads = new HedgedCalls();
     private final SnapshotWaiting snapshots = new SnapshotWaiting.OnThreads();
@@ -49,25 +52,28 @@ public final class Learners {
 
     private Learners(List<LearnerCalls> first, Function<Membership, List<LearnerCalls>> ofMembers, boolean spreads) {
         this.spreads = spreads;
+        this.home = spreads ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : 0;
         this.known = new Known(LogId.UNKNOWN, 0, first);
         this.ofMembers = ofMembers;
     }
 
     /** Returns learners in other processes, by their HTTP addresses. */
     public static Learners at(ServiceCalls calls, List<PeerAddress> addresses) {
-        return new Learners(over(calls, addresses));
-    }
-
-    private static List<LearnerCalls> over(ServiceCalls calls, List<PeerAddress> addresses) {
-        return addresses.stream().<LearnerCalls>map(address -> new HttpLearner(calls, address)).toList();
+        return new Learners(addresses.stream().<LearnerCalls>map(address -> new HttpLearner(calls, address)).toList());
     }
 
     /**
      * Returns the learners of a cluster file, and later those of the members that a {@linkplain #follow client} knows.
      */
     public static Learners of(ClusterFile cluster, ServiceCalls calls) {
-        return new Learners(over(calls, cluster.learnerAddresses()),
-                members -> over(calls, cluster.learnerAddresses(members)), true);
+        return of(cluster, calls, address -> new HttpEndpoint(calls, address));
+    }
+
+    /** Returns the same learners, each with the given endpoint of its HTTP address. */
+    public static Learners of(ClusterFile cluster, ServiceCalls calls, Function<PeerAddress, Endpoint> endpoints) {
+        Function<PeerAddress, LearnerCalls> at = address -> new HttpLearner(calls, address, endpoints.apply(address));
+        return new Learners(cluster.learnerAddresses().stream().map(at).toList(),
+                members -> cluster.learnerAddresses(members).stream().map(at).toList(), true);
     }
 
     /** Takes the members from a client node from now on, whenever that knows newer ones. */
@@ -100,8 +106,13 @@ public final class Learners {
             source.setValue(present.logId());
             told.add(present);
         }
-        return told.stream().filter(one -> !left.contains(one.logId()))
-                .max(Comparator.comparingInt(Memberships::number)).orElse(null);
+        Memberships newest = null;
+        for (Memberships one : told) {
+            if (!left.contains(one.logId()) && (newest == null || one.number() > newest.number())) {
+                newest = one;
+            }
+        }
+        return newest;
     }
 
     /** Returns the index of the learner to begin with. Applications spread over all learners of a cluster. */
@@ -109,11 +120,11 @@ public final class Learners {
         return spreads ? ThreadLocalRandom.current().nextInt(all().size()) : 0;
     }
 
-    /** Returns the present learners, beginning with the given one; with {@link #any} if that is null or has left. */
+    /** Returns the present learners, beginning with the given one; with the usual one if that is null or has left. */
     public List<LearnerCalls> beginningWith(@Nullable LearnerCalls first) {
         List<LearnerCalls> all = new ArrayList<>(all());
         int index = first == null ? -1 : all.indexOf(first);
-        Collections.rotate(all, -(index < 0 ? any() : index));
+        Collections.rotate(all, -(index < 0 ? home : index));
         return all;
     }
 

@@ -10,9 +10,14 @@ import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.concurrent.Workers;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
@@ -20,8 +25,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets requests wait for the learner's read indexes. All requests that share a question wait on one future, so
- * requests that gave up take no memory. Thread-safe.
+ * Lets requests wait for the learner's read indexes. The requests that come between two rounds of the loop share one
+ * task of that loop, and all that come before a question is sent share the question (rule M12). Thread-safe.
  */
 public final class ReadIndexes {
 
@@ -30,12 +35,25 @@ public final class ReadIndexes {
     /** The loop wakes so many requests itself. More would hold it up, so another thread wakes those. */
     private static final int WOKEN_BY_LOOP_MAX = 64;
 
+    /** One request's wait. */
+    private static final class Waiter {
+
+        final CompletableFuture<ReadIndex> answer = new CompletableFuture<>();
+        /** The number of the question that serves the request; the greatest number until the loop has said. */
+        long question = Long.MAX_VALUE;
+
+        boolean cameAfter(long sentQuestion) {
+            return question > sentQuestion;
+        }
+    }
+
     private final Learner learner;
     private final Loop loop;
     private final DeliveredLog delivered;
     private final Scheduler scheduler;
-    /** The futures by question number. There are at most two: for the running question and for the next. */
-    private final ConcurrentHashMap<Long, CompletableFuture<ReadIndex>> waiting = new ConcurrentHashMap<>();
+    /** The waiters, oldest first. The monitor of this field guards it, their questions, and the next field. */
+    private final SequencedSet<Waiter> waiting = new LinkedHashSet<>();
+    private boolean isLoopCalled;
     private final LongAdder unanswered = new LongAdder();
     private volatile LongConsumer latencyListener = nanos -> {};
     /** The reason why read indexes have ended for good; null while more may follow. */
@@ -95,49 +113,86 @@ public final class ReadIndexes {
 
     /** Returns null if no read index came in time. */
     private @Nullable ReadIndex awaitNanos(long waitNanos) throws InterruptedException {
-        long start = scheduler.nanoTime();
+        CompletableFuture<ReadIndex> answer = ask();
         ReadIndex readIndex = null;
         try {
-            readIndex = scheduler.await(loop.call((now, effects) -> ask(), waitNanos),
-                    start + waitNanos - scheduler.nanoTime());
-            latencyListener.accept(scheduler.nanoTime() - start);
+            readIndex = scheduler.await(answer, waitNanos);
         } catch (TimeoutException e) {
             // The caller is answered with null.
         } catch (ExecutionException e) {
-            throw new LoopUnavailableException(String.valueOf(over == null ? refused : over), e);
+            throw new LoopUnavailableException(String.valueOf(Objects.requireNonNull(e.getCause()).getMessage()), e);
         } finally {
             if (readIndex == null) {
+                answer.cancel(false);
                 unanswered.increment();
             }
         }
         return readIndex;
     }
 
-    private CompletableFuture<ReadIndex> ask() {
-        CompletableFuture<ReadIndex> point =
-                waiting.computeIfAbsent(learner.askReadIndex(), question -> new CompletableFuture<>());
-        if (over != null || refused != null) {
-            fail();
+    /**
+     * Begins what {@link #await} waits for. Code that follows on the future may run on the loop's thread, and must not
+     * wait. The future has no deadline, so a caller that gives up must cancel it.
+     */
+    public CompletableFuture<ReadIndex> ask() {
+        Waiter waiter = new Waiter();
+        long begunNanos = scheduler.nanoTime();
+        var unused = waiter.answer.whenComplete((readIndex, failure) -> {
+            if (failure == null) {
+                latencyListener.accept(scheduler.nanoTime() - begunNanos);
+            } else {
+                synchronized (waiting) {
+                    waiting.remove(waiter);
+                }
+            }
+        });
+        synchronized (waiting) {
+            waiting.add(waiter);
+            if (isLoopCalled) {
+                return waiter.answer;
+            }
+            isLoopCalled = true;
         }
-        return point;
+        var unusedCall = loop.call((now, effects) -> assignQuestion()).whenComplete((question, failure) -> {
+            String why = failure != null ? String.valueOf(failure.getMessage()) : over != null ? over : refused;
+            if (why != null) {
+                fail(why);
+            }
+        });
+        return waiter.answer;
+    }
+
+    /** Gives the new waiters a question that is sent after this call. The loop's thread calls it. */
+    private long assignQuestion() {
+        long question = learner.askReadIndex();
+        synchronized (waiting) {
+            isLoopCalled = false;
+            for (Waiter waiter : waiting.reversed()) {
+                if (waiter.question <= question) {
+                    break;
+                }
+                waiter.question = question;
+            }
+        }
+        return question;
     }
 
     /** Passes a read index to the requests that wait for it. The loop's thread calls it. */
     public void onReadIndex(ReadIndex readIndex) {
-        CompletableFuture<ReadIndex> served = waiting.remove(readIndex.question());
-        if (served != null) {
-            if (served.getNumberOfDependents() <= WOKEN_BY_LOOP_MAX) {
-                served.complete(readIndex);
-            } else {
-                served.completeAsync(() -> readIndex, Workers.BRIEF);
+        List<Waiter> served = new ArrayList<>();
+        synchronized (waiting) {
+            while (!waiting.isEmpty() && !waiting.getFirst().cameAfter(readIndex.question())) {
+                served.add(waiting.removeFirst());
             }
         }
+        Executor thread = served.size() <= WOKEN_BY_LOOP_MAX ? Runnable::run : Workers.BRIEF;
+        thread.execute(() -> served.forEach(waiter -> waiter.answer.complete(readIndex)));
     }
 
     /** Ends read indexes for good. Waiting callers and later callers are told the reason. */
     public void end(String reason) {
         over = reason;
-        fail();
+        fail(reason);
     }
 
     /**
@@ -148,11 +203,16 @@ public final class ReadIndexes {
     public void refuse(@Nullable String reason) {
         refused = reason;
         if (reason != null) {
-            fail();
+            fail(reason);
         }
     }
 
-    private void fail() {
-        waiting.values().removeIf(point -> point.completeExceptionally(new IllegalStateException(over)));
+    private void fail(String reason) {
+        List<Waiter> failed;
+        synchronized (waiting) {
+            isLoopCalled = false;
+            failed = List.copyOf(waiting);
+        }
+        failed.forEach(waiter -> waiter.answer.completeExceptionally(new LoopUnavailableException(reason)));
     }
 }

@@ -28,6 +28,8 @@ public final class UnfinishedErasures {
     private final Map<Bytes, LogEntry.Erasure> inherited = new HashMap<>();
 
     private volatile Erasures mask;
+    /** The last delivered instance that may have an erasure, finished or not. */
+    private volatile long newest;
     private volatile Runnable listener = () -> {};
 
     UnfinishedErasures(Map<Long, Bytes> stored, Function<Map<Bytes, LogPosition>, Erasures> newErasures) {
@@ -47,6 +49,16 @@ public final class UnfinishedErasures {
         erasures.forEach(mask::add);
     }
 
+    /** Takes the last instance with an erasure that was delivered before the start. The loop must not run yet. */
+    public void recover(long lastErasure) {
+        newest = lastErasure;
+    }
+
+    /** Returns whether an erasure may have been delivered at or after an instance, even one that is finished. */
+    public boolean hasAnyFrom(long instance) {
+        return newest >= instance;
+    }
+
     void begin(long instance, Bytes batch) {
         for (LogEntry.Erasure made : LogEntry.Erasure.allIn(batch)) {
             inherited.computeIfPresent(made.stream(),
@@ -54,6 +66,7 @@ public final class UnfinishedErasures {
         }
         batches.put(instance, batch);
         mask.add(instance, batch);
+        newest = instance;
         listener.run();
     }
 

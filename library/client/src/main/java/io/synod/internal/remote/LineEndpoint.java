@@ -1,0 +1,215 @@
+package io.synod.internal.remote;
+
+import io.synod.cluster.http.HttpEndpoint;
+import io.synod.cluster.http.HttpStreamCalls;
+import io.synod.cluster.http.ServiceCalls;
+import io.synod.connection.CallHead;
+import io.synod.connection.ChannelEndedException;
+import io.synod.connection.Multiplexer;
+import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.WebSocketHandshake;
+import io.synod.protocol.stream.PagePaths;
+import io.synod.protocol.stream.StreamListing;
+import io.synod.runtime.thread.Threads;
+import io.synod.udp.address.PeerAddress;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import io.synod.cluster.http.Endpoint;
+
+/**
+ * One learner of a library on UDP. While the library reads streams often, those reads share a {@link Line}, which is
+ * opened in the background and closed when it is idle. Every other call, and every read without a line, is an HTTP
+ * request of its own. So a learner of 0.4.0, or one that takes no more connections, serves all the same. Thread-safe.
+ */
+public final class LineEndpoint implements Endpoint {
+
+    private static final System.Logger LOG = System.getLogger(LineEndpoint.class.getName());
+    private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    /** For this time after a failure no line is opened, and a line that was slow is not counted on. */
+    private static final long DISTRUST_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int HANDSHAKE_MILLIS_MAX = 5_000;
+    /** These calls are frequent, and change nothing, so they may be made again by HTTP. */
+    private static final List<String> CARRIED = Stream
+            .of(PagePaths.LINEARIZABLE, PagePaths.LOCAL, HttpStreamCalls.PATH, StreamListing.PATH)
+            .map(path -> path + "?").toList();
+
+    /** The endpoints of one library. Thread-safe. */
+    public static final class Pool implements AutoCloseable {
+
+        private final ServiceCalls calls;
+        private final Map<PeerAddress, LineEndpoint> all = new ConcurrentHashMap<>();
+        private volatile boolean isClosed;
+
+        public Pool(ServiceCalls calls) {
+            this.calls = calls;
+        }
+
+        /** Returns the endpoint of a learner's HTTP address, which stays the same through changes of members. */
+        public Endpoint to(PeerAddress learner) {
+            return all.computeIfAbsent(learner, address -> new LineEndpoint(this, new HttpEndpoint(calls, address)));
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+            all.values().forEach(LineEndpoint::disconnect);
+        }
+    }
+
+    private final Pool pool;
+    private final HttpEndpoint http;
+    private volatile @Nullable Line line;
+    private volatile long usedNanos = System.nanoTime() - IDLE_NANOS_MAX;
+    private volatile long failedNanos = System.nanoTime() - DISTRUST_NANOS;
+    /** Opens and reads the line. This object's monitor guards the field. */
+    private @Nullable Thread reader;
+
+    private LineEndpoint(Pool pool, HttpEndpoint http) {
+        this.pool = pool;
+        this.http = http;
+    }
+
+    @Override
+    public ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException {
+        Line open = json == null ? lineFor(path) : null;
+        ServiceCalls.Answer answer = open == null ? null : get(open, path, wait);
+        return answer == null ? http.call(path, json, wait) : answer;
+    }
+
+    @Override
+    public ServiceCalls.@Nullable Answer callIfConnected(String path, Duration wait) throws IOException {
+        Line open = line;
+        if (open == null || !open.learner().trouble().isEmpty() || isDistrusted()) {
+            // The reads may now be served by another learner's line, and must find their way back to this one.
+            if (System.nanoTime() - usedNanos < IDLE_NANOS_MAX) {
+                var unused = lineFor(path);
+            }
+            return null;
+        }
+        usedNanos = System.nanoTime();
+        return get(open, path, wait);
+    }
+
+    @Override
+    public Reply send(String method, String path, Map<String, String> headers, Body body, Duration wait)
+            throws IOException, InterruptedException {
+        Line open = lineFor(path);
+        Reply reply = open == null ? null
+                : exchange(open, new CallHead(method + " " + path, body.bytes(), headers), body, wait);
+        return reply == null ? http.send(method, path, headers, body, wait) : reply;
+    }
+
+    private ServiceCalls.@Nullable Answer get(Line open, String path, Duration wait) throws IOException {
+        try {
+            Reply reply = exchange(open, new CallHead("GET " + path, 0, Map.of()), Body.NONE, wait);
+            return reply == null ? null : new ServiceCalls.Answer(reply.status(), reply.body());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for an answer");
+        }
+    }
+
+    /** Returns null if the line does not serve the call, and HTTP may. */
+    private @Nullable Reply exchange(Line open, CallHead head, Body body, Duration wait)
+            throws IOException, InterruptedException {
+        try (ChannelEndpoint.Begun begun = ChannelEndpoint.begin(open, head, body, wait.toNanos())) {
+            if (begun.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                    || begun.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+                // The file may have another token by now than the line has shown.
+                return null;
+            }
+            return begun.read(null);
+        } catch (ChannelEndedException e) {
+            return null;
+        } catch (SocketTimeoutException e) {
+            failedNanos = System.nanoTime();
+            throw e;
+        }
+    }
+
+    private boolean isDistrusted() {
+        return System.nanoTime() - failedNanos < DISTRUST_NANOS;
+    }
+
+    /** Returns the line if it is open and carries a call. A call that follows another soon has the line opened. */
+    private @Nullable Line lineFor(String path) {
+        if (CARRIED.stream().noneMatch(path::startsWith)) {
+            return null;
+        }
+        Line open = line;
+        boolean isFrequent = System.nanoTime() - usedNanos < IDLE_NANOS_MAX;
+        usedNanos = System.nanoTime();
+        if (open == null && isFrequent && !isDistrusted()) {
+            connect();
+        }
+        return open;
+    }
+
+    private synchronized void connect() {
+        if (!pool.isClosed && (reader == null || !reader.isAlive())) {
+            reader = Thread.ofPlatform().name("synod-connection").daemon().inheritInheritableThreadLocals(false)
+                    .start(this::read);
+        }
+    }
+
+    private void read() {
+        try {
+            WebSocketHandshake.Request request = new WebSocketHandshake.Request(Multiplexer.PATH,
+                    List.of(Multiplexer.PROTOCOL), http.calls().authorization(), HANDSHAKE_MILLIS_MAX);
+            Disconnection end = new Line(
+                    WebSocketHandshake.open(WebSocketHandshake.Dialer.TCP, http.calls(), http.address(), request),
+                    http.address(), new SecureRandom(), this::onHeartbeat).read();
+            LOG.log(System.Logger.Level.DEBUG, "A lasting connection has ended: {0}", end.reason());
+        } catch (IOException | InterruptedException e) {
+            LOG.log(System.Logger.Level.DEBUG, "There is no lasting connection to {0}: {1}", http, e.toString());
+        } finally {
+            failedNanos = System.nanoTime();
+            line = null;
+        }
+    }
+
+    private void onHeartbeat(Line from) {
+        line = from;
+        if (System.nanoTime() - usedNanos > IDLE_NANOS_MAX) {
+            from.finish("it is idle");
+        }
+    }
+
+    private void disconnect() {
+        Thread ending;
+        synchronized (this) {
+            ending = reader;
+        }
+        if (ending != null) {
+            ending.interrupt();
+            Threads.awaitEnd(ending);
+        }
+    }
+
+    @Override
+    public Reply download(String path, OutputStream into, Duration wait) throws IOException {
+        return http.download(path, into, wait);
+    }
+
+    @Override
+    public URI uri(String path) {
+        return http.uri(path);
+    }
+
+    @Override
+    public String toString() {
+        return http.toString();
+    }
+}

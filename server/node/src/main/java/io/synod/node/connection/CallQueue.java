@@ -1,0 +1,115 @@
+package io.synod.node.connection;
+
+import io.synod.connection.CallHead;
+import io.synod.connection.Channel;
+import io.synod.learner.output.ReadIndex;
+import io.synod.protocol.stream.PagePaths;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the calls of one connection, a bounded number at a time. A linearizable page gets its thread only when its read
+ * index is there. So any number of reads share a question to the acceptors, and none holds up other calls meanwhile.
+ * Thread-safe.
+ */
+final class CallQueue {
+
+    private static final int RUNNING_MAX = 32;
+    private static final int OPEN_MAX = RUNNING_MAX + 4_096;
+    /** A read without an index after this time goes on as any other call, whose handler knows how to refuse it. */
+    private static final long INDEX_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final String READ = "GET " + PagePaths.LINEARIZABLE + "?";
+
+    /** A call whose turn has come, or that waits for a thread. */
+    record Turn(Channel channel, boolean hasReadIndex) {}
+
+    private final Executor threads;
+    private final Supplier<CompletableFuture<ReadIndex>> readIndexes;
+    private final Consumer<Turn> server;
+    private final Semaphore places = new Semaphore(OPEN_MAX);
+    /** The calls of the message that is being received. Only the receiving thread uses the list. */
+    private final List<Channel> arrived = new ArrayList<>();
+    /** The read indexes that calls wait for, and since when. */
+    private final Map<CompletableFuture<ReadIndex>, Long> asked = new ConcurrentHashMap<>();
+    /** This object's monitor guards these two fields. */
+    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
+    private int running;
+
+    /** @param server answers a call, and throws nothing */
+    CallQueue(Executor threads, Supplier<CompletableFuture<ReadIndex>> readIndexes, Consumer<Turn> server) {
+        this.threads = threads;
+        this.readIndexes = readIndexes;
+        this.server = server;
+    }
+
+    /** Takes a channel that has just been opened; returns false if there are too many. */
+    boolean add(Channel channel) {
+        return places.tryAcquire() && arrived.add(channel);
+    }
+
+    /** Begins the calls that were added. Their requests have mostly come in the same message. */
+    void beginAdded(long nowNanos) {
+        for (Channel channel : arrived) {
+            if (CallHead.hasCome(channel, READ)) {
+                CompletableFuture<ReadIndex> index = readIndexes.get();
+                asked.put(index, nowNanos);
+                var unused = index.whenComplete((reached, failure) -> {
+                    asked.remove(index);
+                    run(new Turn(channel, failure == null));
+                });
+            } else {
+                run(new Turn(channel, false));
+            }
+        }
+        arrived.clear();
+    }
+
+    /** Stops waiting for the read indexes that are late. */
+    void expire(long nowNanos) {
+        asked.forEach((index, sinceNanos) -> {
+            if (nowNanos - sinceNanos > INDEX_NANOS_MAX) {
+                index.cancel(false);
+            }
+        });
+    }
+
+    /** Stops waiting for all read indexes, since the connection has ended. */
+    void expireAll() {
+        asked.keySet().forEach(index -> index.cancel(false));
+    }
+
+    synchronized boolean hasSeveralRunning() {
+        return running > 1;
+    }
+
+    private void run(Turn turn) {
+        synchronized (this) {
+            if (running == RUNNING_MAX) {
+                waiting.add(turn);
+                return;
+            }
+            running++;
+        }
+        threads.execute(() -> {
+            for (Turn next = turn; next != null; next = next()) {
+                server.accept(next);
+                places.release();
+            }
+        });
+    }
+
+    private synchronized @Nullable Turn next() {
+        running -= waiting.isEmpty() ? 1 : 0;
+        return waiting.poll();
+    }
+}

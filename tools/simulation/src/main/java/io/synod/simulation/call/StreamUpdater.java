@@ -1,0 +1,168 @@
+package io.synod.simulation.call;
+
+import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.UpdateMachine;
+import io.synod.model.History;
+import io.synod.model.Read;
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.learner.Refusal;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.submission.outcome.AppendOutcome;
+import io.synod.submission.outcome.ValueOutcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Updates one stream again and again by the steps of an {@link UpdateMachine}, at any learner, and passes each history
+ * on to the next update. The history on which an update ends is recorded as a linearizable read. If the update has
+ * written, that read reaches up to the written value.
+ */
+public final class StreamUpdater implements Application {
+
+    private static final long INTERVAL_NANOS_MIN = 50_000_000L;
+    private static final long INTERVAL_NANOS_MAX = 1_000_000_000L;
+
+    private final ClientHost host;
+    private final History history;
+    private final Reads reads;
+    private final Writes writes;
+    private final SeededRandom random;
+    private final String stream;
+    private final long intervalNanosMean;
+    private UpdateMachine.@Nullable Known<Reads.Entry> heritage;
+    /** Where the history begins. */
+    private LogPosition first = LogPosition.NOWHERE;
+    private boolean resting;
+
+    public StreamUpdater(ClientHost host, History history, Reads reads, Writes writes, SeededRandom random) {
+        this.host = host;
+        this.history = history;
+        this.reads = reads;
+        this.writes = writes;
+        this.random = random;
+        this.stream = random.nextBoolean() ? "s1" : "updated";
+        this.intervalNanosMean = random.logBetween(INTERVAL_NANOS_MIN, INTERVAL_NANOS_MAX);
+    }
+
+    @Override
+    public void started() {
+        updateLater(null);
+    }
+
+    private void updateLater(UpdateMachine.@Nullable Known<Reads.Entry> left) {
+        heritage = left;
+        host.after(1 + random.exponential(intervalNanosMean), () -> {
+            if (!resting) {
+                Update update = new Update();
+                update.take(update.machine.begin());
+            }
+        });
+    }
+
+    @Override
+    public void down() {}
+
+    @Override
+    public void rest() {
+        resting = true;
+    }
+
+    /** Returns null, because each step ends at its timeout, and none follows once the users rest. */
+    @Override
+    public @Nullable String openCalls() {
+        return null;
+    }
+
+    @Override
+    public String toString() {
+        return "an update at " + host.host();
+    }
+
+    private final class Update {
+
+        private final UpdateMachine<Reads.Entry> machine = new UpdateMachine<>(heritage, host.nowNanos());
+        private final Read claim = history.read(StreamUpdater.this.toString(), Selection.of(stream));
+        /** The values on which the function has last decided to write nothing; null after any other result. */
+        private @Nullable List<Reads.Entry> declined;
+
+        void take(UpdateMachine.Step step) {
+            switch (step) {
+                case UpdateMachine.Read read -> host.after(random.between(0, read.pauseNanosMax()), () -> read(read));
+                case UpdateMachine.Decide _ -> decide(Objects.requireNonNull(machine.known()));
+                case UpdateMachine.End _ -> {
+                    if (declined != null) {
+                        ReadEnd end = Objects.requireNonNull(machine.known()).end();
+                        record(declined, end, end.next());
+                    }
+                    updateLater(machine.known());
+                }
+            }
+        }
+
+        private void read(UpdateMachine.Read read) {
+            List<Integer> learners = host.learners();
+            ReadEnd after = read.after();
+            reads.read(host, learners.get(random.between(0, learners.size() - 1)), Selection.of(stream),
+                    after == null ? null : new Position(after.log(), after.next()), read.isLinearizable(), answer -> {
+                        if (answer instanceof Answer.Ok<Reads.Page>(Reads.Page page) && page.log().isKnown()) {
+                            first = after == null ? page.from() : first;
+                            host.calls().onRead(page.log(), page.delivered() + 1);
+                            take(machine.onRead(page.entries(), new ReadEnd(page.log(), page.next(),
+                                    page.delivered() + 1, false, page.hasOmittedErased(), page.mayPassErasure())));
+                        } else if (answer instanceof Answer.Failed<Reads.Page>(Refusal.Reason reason, _)
+                                && (reason == Refusal.Reason.GONE || reason == Refusal.Reason.OTHER_LOG)) {
+                            declined = null;
+                            take(machine.onReadGone());
+                        } else {
+                            updateLater(null);
+                        }
+                    });
+        }
+
+        private void decide(UpdateMachine.Known<Reads.Entry> known) {
+            declined = resting || random.nextBoolean() ? known.entries() : null;
+            if (declined != null) {
+                take(machine.onUnwritten());
+                return;
+            }
+            String id = writes.newId();
+            AtomicAppend.Value value = new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Payload.of(id, 0));
+            List<AtomicAppend.Condition> conditions = List.of(new AtomicAppend.Condition(stream, known.end().next()));
+            Write write = new Write(List.of(Write.Value.of(id, stream)), AppendMaker.recordOf(conditions), null, null);
+            writes.append(host.calls(), StreamUpdater.this.toString(), new Writes.Append(
+                    AtomicAppend.of(false, List.of(value), List.of(), conditions), null, known.end().log(), write),
+                    outcome -> onOutcome(known, outcome));
+        }
+
+        private void onOutcome(UpdateMachine.Known<Reads.Entry> known, AppendOutcome outcome) {
+            switch (outcome) {
+                case AppendOutcome.Conflicting _ -> take(machine.onConflict(host.nowNanos()));
+                case AppendOutcome.Impossible why when why.obstacle() == AppendOutcome.Obstacle.GONE
+                        || why.obstacle() == AppendOutcome.Obstacle.OTHER_LOG ->
+                        take(machine.onPositionGone(host.nowNanos()));
+                case AppendOutcome.Submitted(ValueOutcome.Decided at) when at.log().equals(known.end().log()) -> {
+                    record(known.entries(), known.end(), new LogPosition(at.instance(), Math.max(0, at.index())));
+                    updateLater(known);
+                }
+                default -> updateLater(known);
+            }
+        }
+
+        private void record(List<Reads.Entry> entries, ReadEnd end, LogPosition reached) {
+            claim.from(end.log().toString(), Position.inHistory(first));
+            if (!end.mayPassErasure()) {
+                claim.servedAfter(end.served() - 1);
+            }
+            entries.forEach(entry -> claim.returned(Position.inHistory(entry.position()), entry.id()));
+            claim.reached(Position.inHistory(reached));
+            claim.endedLinearizable();
+        }
+    }
+}
