@@ -23,6 +23,11 @@ public record ValuePage(
                 trueIfAbsent = true) boolean complete,
         @JsonDoc("True if a value of the streams that were read is erased in the part of the log that this page"
                 + " covers. Versions up to 0.4.0 do not say it") @OmitsNull @Nullable Boolean erased,
+        @JsonDoc("The page reflects all erasures up to this instance, and the learner had no later one when it began"
+                + " the page. If it has grown since an earlier page, values of that page may be erased. Versions up"
+                + " to 0.4.0 do not say it") @OmitsNull @Nullable Long lastErasure,
+        @JsonDoc("Only with linearizable=true, which it confirms: all that was acknowledged anywhere before the"
+                + " request lies at or before this instance") @OmitsNull @Nullable Long readIndex,
         @JsonDoc("Why the learner delivers no more") @OmitsNull @Nullable String stopped,
         @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
                 + " Another learner may have more") @OmitsNull @Nullable String paused) {}

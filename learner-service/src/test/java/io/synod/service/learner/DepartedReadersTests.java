@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.api.ReadApi;
 import io.synod.node.api.ValueReads;
 import io.synod.node.http.Binding;
@@ -41,7 +42,8 @@ class DepartedReadersTests {
     void aStreamWritesEmptyLinesWhileTheLogGrowsWithoutAValueForIt(String query) throws Exception {
         CompletableFuture<MockHttpServletResponse> begun = new CompletableFuture<>();
         try (Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1)) {
-            ValueReads reads = new ValueReads(log, subscribers, new PagePermits(1), Duration.ofMillis(200));
+            ValueReads reads = new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()), () -> 0,
+                    subscribers, new PagePermits(1), Duration.ofMillis(200));
             MockMvc mvc = MockService.of(new Binding(ReadApi.VALUES, request -> {
                 begun.complete((MockHttpServletResponse) presentResponse());
                 reads.answer(request);

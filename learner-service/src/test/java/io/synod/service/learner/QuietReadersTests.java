@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.api.ReadApi;
 import io.synod.node.api.ValueReads;
 import io.synod.node.http.Binding;
@@ -59,7 +60,8 @@ class QuietReadersTests {
     private final LogWatch watch = new LogWatch(log);
     private final Subscribers subscribers = new Subscribers(log, watch, 1_000);
     private final MockMvc mvc = MockService
-            .of(new Binding(ReadApi.VALUES, new ValueReads(log, subscribers, new PagePermits(4), ValueReads.IDLE)));
+            .of(new Binding(ReadApi.VALUES, new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()),
+                    () -> 0, subscribers, new PagePermits(4), ValueReads.IDLE)));
     /** Counts the values that readers have compared with their filters. */
     private final AtomicInteger examined = new AtomicInteger();
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();

@@ -16,6 +16,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import io.synod.erasure.Erasures;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.api.ReadApi;
 import io.synod.node.api.ValueReads;
 import io.synod.node.http.Binding;
@@ -52,7 +53,15 @@ class ValueReadsTests {
     private final MockMvc mvc = mvc(log, subscribers);
 
     private MockMvc mvc(DeliveredLog of, Subscribers readers) {
-        return MockService.of(new Binding(ReadApi.VALUES, new ValueReads(of, readers, permits, ValueReads.IDLE)));
+        return MockService.of(new Binding(ReadApi.VALUES,
+                new ValueReads(of, _ -> catchUp(), () -> 13, readers, permits, ValueReads.IDLE)));
+    }
+
+    /** Stands for a learner that lacks one instance when it is asked for a read index. */
+    private ReadIndex catchUp() {
+        long instance = log.last() + 1;
+        log.append(Deliveries.of(instance, 2 * instance, "late"));
+        return new ReadIndex(1, new LogId(0xabc), instance);
     }
 
     @AfterEach
@@ -86,6 +95,28 @@ class ValueReadsTests {
                 .andExpect(jsonPath("$.values[0].value").value("a5"))
                 .andExpect(jsonPath("$.values[0].encoding").doesNotExist())
                 .andExpect(jsonPath("$.values[2].value").value("a6"));
+    }
+
+    @Test
+    void aLinearizablePageIsReadAfterItsReadIndexAndNamesIt() throws Exception {
+        mvc.perform(get("/api/values?from=13"))
+                .andExpect(jsonPath("$.values", hasSize(0)))
+                .andExpect(jsonPath("$.readIndex").doesNotExist());
+        mvc.perform(get("/api/values?order=newest&limit=1&linearizable=true"))
+                .andExpect(jsonPath("$.values[0].value").value("late"))
+                .andExpect(jsonPath("$.readIndex").value(13));
+    }
+
+    @Test
+    void aPageNamesAnErasureOnlyOnceThatIsDelivered() throws Exception {
+        mvc.perform(get("/api/values")).andExpect(jsonPath("$.lastErasure").value(12));
+        mvc.perform(get("/api/values?linearizable=true")).andExpect(jsonPath("$.lastErasure").value(13));
+    }
+
+    @Test
+    void aReadIndexOfAnotherLogConfirmsNoPage() throws Exception {
+        log.nameLog(new LogId(0xdef));
+        mvc.perform(get("/api/values?linearizable=true")).andExpect(status().isServiceUnavailable());
     }
 
     @Test

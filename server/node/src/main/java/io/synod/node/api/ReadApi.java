@@ -46,6 +46,10 @@ public final class ReadApi {
 
     private static final Parameter SESSION = text(QUERY, "client", "Only the values of this session.")
             .with("pattern", "^[0-9]+/[0-9]+$").example("17/2");
+    private static final Parameter LINEARIZABLE = flag(QUERY, "linearizable",
+            "Only for a page: the learner first waits, for up to " + ReadPosition.PAGE_WAIT_MILLIS + " ms, until it"
+                    + " has all that was acknowledged anywhere before the request. The page confirms that with"
+                    + " readIndex. Versions up to 0.4.0 refuse the parameter.");
 
     public static final Call VALUES = new Call("GET", "/api/values", "readValues", "Read delivered values")
             .at(LEARNER).limitedBy(request -> request.rights().requireRead(request.query()))
@@ -80,12 +84,14 @@ public final class ReadApi {
             .parameter(SESSION)
             .parameter(text(QUERY, "log", "The id of the log that the position is one of; another log is refused.")
                     .example("0a0b0c0d0e0f1011"))
+            .parameter(LINEARIZABLE)
             .answer(200, "A page, or lines",
                     json(ValuePage.class,
                             "{'logId':'0a0b0c0d0e0f1011','values':[{'instance':42,'index':7,'session':'17/2',"
                                     + "'number':5,'value':'ab','time':'2026-01-02T03:04:05.678Z',"
                                     + "'streams':['booking-17'],'headers':{'type':'Booked'}}],'next':'43:0',"
-                                    + "'firstInstance':1,'lastInstance':42,'complete':true,'erased':false}"),
+                                    + "'firstInstance':1,'lastInstance':42,'complete':true,'erased':false,"
+                                    + "'lastErasure':0}"),
                     new Content(ValueLines.MEDIA_TYPE, JsonSchemas.StreamLine.class,
                             "{'instance':42,'index':7,'session':'17/2','number':5,'value':'ab',"
                                     + "'logId':'0a0b0c0d0e0f1011'}"))
@@ -110,8 +116,12 @@ public final class ReadApi {
                             + " continues here after the damage",
                     DAMAGED)
             .withMembers("{'damagedInstance':42}")
-            .handledBy(served -> new ValueReads(served.learner().log(), served.subscribers(),
-                    new PagePermits(PagePermits.USUAL), ValueReads.IDLE));
+            .problem(503, "A linearizable page got no position, as at GET /api/position. Ask another learner.",
+                    "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted",
+                    NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
+            .handledBy(served -> new ValueReads(served.learner().log(), served.learner().readIndexes()::await,
+                    served.learner().erasureRecord()::last, served.subscribers(), new PagePermits(PagePermits.USUAL),
+                    ValueReads.IDLE));
 
     /** Each server binds this call to its own WebSocket. */
     public static final Call WEB_SOCKET = new Call("GET", "/ws/values", "subscribe", "Subscribe by WebSocket")
@@ -178,7 +188,7 @@ public final class ReadApi {
             .at(LEARNER).limitedByHandler()
             .describedAs("A page of the streams that have a retained value, each with the position and the time of"
                     + " its last value. The page covers all that this learner had delivered when the request came."
-                    + " Call GET /api/position first to see all that was acknowledged anywhere.")
+                    + " With linearizable=true it covers all that was acknowledged anywhere.")
             .curl("curl '{learner}/api/streams?prefix=booking-&limit=10'")
             .parameter(text(QUERY, "prefix",
                     "Only the streams whose names begin so. One asterisk at the end is ignored.").example("booking-"))
@@ -187,6 +197,7 @@ public final class ReadApi {
             .parameter(integer(QUERY, "limit", "How many streams at most.")
                     .with("minimum", 1).with("maximum", StreamLimits.LISTED_MAX)
                     .with("default", StreamLimits.LISTED_DEFAULT))
+            .parameter(LINEARIZABLE)
             .answer(200, "A page of streams",
                     json(StreamPages.Page.class,
                             "{'streams':[{'name':'booking-17','position':'42:7','time':'2026-01-02T03:04:05.678Z'}],"
@@ -199,13 +210,16 @@ public final class ReadApi {
                             + " continues here after the damage",
                     DAMAGED)
             .withMembers("{'damagedInstance':42}")
-            .problem(503, "The index of streams does not cover the log yet. Ask again, or another learner.",
+            .problem(503,
+                    "The index of streams does not cover the log yet, or a linearizable page got no position, as at"
+                            + " GET /api/position. Ask again, or another learner.",
                     "the index of streams is being built at this learner, and has reached instance 17 of 42; ask"
                             + " again, or ask another learner",
-                    UNAVAILABLE)
+                    UNAVAILABLE, NO_QUORUM, NOT_DELIVERED, STOPPED)
             .handledBy(served -> {
                 StreamPages pages = new StreamPages(served.learner().log(), served.learner().index());
-                return request -> request.largeJson(pages.page(request.query(), request.rights()));
+                return request -> request.largeJson(
+                        pages.page(request.query(), request.rights(), served.learner().readIndexes()::await));
             });
 
     static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")

@@ -8,11 +8,13 @@ import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.PagePermits;
 import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.reading.subscription.Subscribers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /** Answers {@link ReadApi#VALUES} with a page, or with lines if the caller accepts NDJSON. */
 public final class ValueReads implements Handler {
@@ -26,9 +28,10 @@ public final class ValueReads implements Handler {
     private final ValueLines lines;
 
     /** @param idle after at most this time without a value, a stream writes an empty line */
-    public ValueReads(DeliveredLog log, Subscribers subscribers, PagePermits permits, Duration idle) {
+    public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes, LongSupplier erasuresEnd,
+            Subscribers subscribers, PagePermits permits, Duration idle) {
         this.log = log;
-        this.pages = new ValuePages(log, subscribers.watch());
+        this.pages = new ValuePages(log, subscribers.watch(), readIndexes, erasuresEnd);
         this.permits = permits;
         this.lines = new ValueLines(log, subscribers, idle.toNanos());
     }

@@ -1,10 +1,13 @@
 package io.synod.node.reading;
 
 import io.synod.answer.JsonDoc;
+import io.synod.answer.ProblemType;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.LogId;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Up to where the log is delivered at a learner.
@@ -18,6 +21,33 @@ public record ReadPosition(String log, long instance) {
     /** As long as a client-service waits for an outcome, by default. */
     public static final long WAIT_MILLIS_DEFAULT = 10_000;
     public static final long WAIT_MILLIS_MAX = 60_000;
+
+    /** A linearizable page waits so long for its read index. Its caller had better ask another learner then. */
+    public static final long PAGE_WAIT_MILLIS = 3_000;
+
+    /** Gives read indexes, as {@link ReadIndexes#await(long)} does. */
+    @FunctionalInterface
+    public interface Source {
+
+        ReadIndex await(long waitMillis) throws InterruptedException;
+    }
+
+    /** Waits for a read index if a page is to be {@code linearizable}, and returns null otherwise. */
+    static @Nullable ReadIndex awaitIfAsked(Source source, ReadParameters given) throws InterruptedException {
+        return given.flag("linearizable") ? source.await(PAGE_WAIT_MILLIS) : null;
+    }
+
+    /** Returns the instance that confirms a page of a log, or null without a read index. */
+    static @Nullable Long confirmation(@Nullable ReadIndex readIndex, LogId log) {
+        if (readIndex == null) {
+            return null;
+        }
+        if (!readIndex.logId().equals(log)) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "this learner has changed to log " + log + " during the read; ask again");
+        }
+        return readIndex.instance();
+    }
 
     /**
      * Waits for the linearizable read index, as long as the parameter {@code wait} says.

@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import io.synod.answer.JsonDoc;
 import io.synod.answer.OmitsNull;
 import io.synod.answer.ProblemType;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.NameRange;
@@ -13,6 +14,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
@@ -55,6 +57,8 @@ public final class StreamPages {
             @JsonDoc("The page shows the log up to this instance") long lastInstance,
             @JsonDoc("False if retention has dropped values. A stream without a retained value is not"
                     + " listed") boolean complete,
+            @JsonDoc("Only with linearizable=true, which it confirms: all that was acknowledged anywhere before the"
+                    + " request lies at or before this instance") @OmitsNull @Nullable Long readIndex,
             @JsonDoc("Why the learner delivers no more") @OmitsNull @Nullable String stopped,
             @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
                     + " Another learner may have more") @OmitsNull @Nullable String paused) {}
@@ -73,10 +77,15 @@ public final class StreamPages {
      * @throws ProblemException if the query is wrong, or the index does not cover the log in time
      * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
      */
-    public Page page(Map<String, String[]> query, Rights rights) throws InterruptedException {
-        StreamList list = list(query, rights, INDEX_WAIT);
-        return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list),
-                log.logId().toString(), list.lastInstance(), log.first() <= 1, log.stopped(), log.paused());
+    public Page page(Map<String, String[]> query, Rights rights, ReadPosition.Source readIndexes)
+            throws InterruptedException {
+        ReadParameters given = new ReadParameters(query, "prefix", "after", "limit", "linearizable");
+        ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
+        StreamList list = list(given, rights, INDEX_WAIT);
+        LogId logId = log.logId();
+        return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list), logId.toString(),
+                list.lastInstance(), log.first() <= 1, ReadPosition.confirmation(readIndex, logId), log.stopped(),
+                log.paused());
     }
 
     /**
@@ -94,7 +103,8 @@ public final class StreamPages {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         try {
-            StreamList list = new StreamPages(log, learner.index()).list(query, rights, INDEX_WAIT_OF_LIBRARY);
+            StreamList list = new StreamPages(log, learner.index())
+                    .list(new ReadParameters(query, "prefix", "after", "limit"), rights, INDEX_WAIT_OF_LIBRARY);
             return new StreamListing(log.logId(), list.streams().stream().map(StreamPages::item).toList(),
                     nextOf(list), log.first() <= 1);
         } catch (RecordDamagedException e) {
@@ -103,8 +113,7 @@ public final class StreamPages {
     }
 
     /** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
-    private StreamList list(Map<String, String[]> query, Rights rights, Duration timeout) throws InterruptedException {
-        ReadParameters given = new ReadParameters(query, "prefix", "after", "limit");
+    private StreamList list(ReadParameters given, Rights rights, Duration timeout) throws InterruptedException {
         NameRange range = new NameRange(bytesOf(given, "prefix", StreamLimits::prefix),
                 bytesOf(given, "after", name -> StreamLimits.name("stream", name)));
         int limit = (int) given.number("limit", StreamLimits.LISTED_DEFAULT, 1, StreamLimits.LISTED_MAX);

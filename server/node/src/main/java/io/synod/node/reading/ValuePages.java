@@ -2,18 +2,21 @@ package io.synod.node.reading;
 
 import io.synod.answer.DeliveredValue;
 import io.synod.answer.ValuePage;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,27 +48,36 @@ public final class ValuePages {
 
     private final DeliveredLog log;
     private final LogWatch watch;
+    private final ReadPosition.Source readIndexes;
+    private final LongSupplier erasuresEnd;
 
-    public ValuePages(DeliveredLog log, LogWatch watch) {
+    /** @param erasuresEnd gives an instance after which the log has no erasure */
+    public ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source readIndexes, LongSupplier erasuresEnd) {
         this.log = log;
         this.watch = watch;
+        this.readIndexes = readIndexes;
+        this.erasuresEnd = erasuresEnd;
     }
 
     /**
      * Reads the page that a query asks for. The caller releases the permit when it has written the page.
      *
-     * @throws ProblemException if the query is wrong, or there is no room
+     * @throws ProblemException if the query is wrong, or there is no room or no read index
      * @throws PositionGoneException if the page begins before what is retained
      */
     public ValuePage page(Map<String, String[]> query, Permit permit) throws InterruptedException {
-        ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log");
+        ReadParameters given =
+                new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log", "linearizable");
         boolean backwards = given.isNewestFirst();
         if (backwards && (given.text("wait") != null || given.client() != null)) {
             throw ProblemException.badRequest("order=newest takes neither wait nor client");
         }
-        ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
-        Reader reader = new Reader(start, given.client(), (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX));
+        int limit = (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
+        // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
+        ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
+        ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
+        Reader reader = new Reader(start, given.client(), limit, readIndex);
         ReadProblems.requireSameLog(log, given.log(), start.position());
         ValuePage page =
                 backwards ? pageBackwards(reader, permit)
@@ -114,9 +126,13 @@ public final class ValuePages {
         long first = log.first();
         boolean hasErased = reader.start.selection().hasOmittedErased()
                 || reader.values.stream().anyMatch(value -> value.erased() != null);
-        return new ValuePage(log.logId().toString(), reader.values, next.toString(), first, log.last(),
+        // What came after the read is left out, or a reader of a busy log would need another page to see the end.
+        long reached = next.index() == 0 ? next.instance() - 1 : next.instance();
+        long last = Math.min(log.last(), Math.max(reader.lastBeforeRead, reached));
+        LogId logId = log.logId();
+        return new ValuePage(logId.toString(), reader.values, next.toString(), first, last,
                 !hasBeginning || !log.origins().mayBeginBefore(reader.start.streams(), first), hasErased,
-                log.stopped(), log.paused());
+                reader.lastErasure, ReadPosition.confirmation(reader.readIndex, logId), log.stopped(), log.paused());
     }
 
     private static void acquire(Permit permit) throws InterruptedException {
@@ -131,14 +147,20 @@ public final class ValuePages {
         private final ReadParameters.Start start;
         private final @Nullable SessionId client;
         private final int limit;
+        private final @Nullable ReadIndex readIndex;
+        /** An erasure hides its values only once its instance counts as delivered. */
+        private final long lastErasure = Math.min(erasuresEnd.getAsLong(), log.last());
         private final List<DeliveredValue> values = new ArrayList<>();
         private boolean brokeOff;
         private boolean isInAppend;
+        /** The log's last instance when the latest read forwards began. */
+        private long lastBeforeRead = Long.MAX_VALUE;
 
-        Reader(ReadParameters.Start start, @Nullable SessionId client, int limit) {
+        Reader(ReadParameters.Start start, @Nullable SessionId client, int limit, @Nullable ReadIndex readIndex) {
             this.start = start;
             this.client = client;
             this.limit = limit;
+            this.readIndex = readIndex;
         }
 
         /** Whether there is nothing for this page up to the end of the log. */
@@ -153,6 +175,7 @@ public final class ValuePages {
          * @return where to continue
          */
         LogPosition read(@Nullable LogPosition from) {
+            lastBeforeRead = log.last();
             int valuesMax = client == null ? limit : VALUES_A_SCAN;
             LogPosition next = from == null
                     ? start.read(log, valuesMax, PAGE_BYTES_MAX, this)

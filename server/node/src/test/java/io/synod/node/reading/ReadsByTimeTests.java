@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.answer.DeliveredValue;
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
@@ -49,8 +50,12 @@ class ReadsByTimeTests {
         return new String[] {Instant.ofEpochMilli(millis).toString()};
     }
 
+    private static ValuePages pages(DeliveredLog log) {
+        return new ValuePages(log, new LogWatch(log), millis -> new ReadIndex(1, log.logId(), log.last()), () -> 0);
+    }
+
     private static List<Long> page(DeliveredLog log, long millis, String order) throws InterruptedException {
-        return new ValuePages(log, new LogWatch(log))
+        return pages(log)
                 .page(Map.of("from", time(millis), "order", new String[] {order}), PERMIT)
                 .values().stream().map(DeliveredValue::instance).toList();
     }
@@ -63,7 +68,7 @@ class ReadsByTimeTests {
     void aValueWhoseLeaderDidNotKnowTheTimeIsAValueWithoutATime() throws InterruptedException {
         DeliveredLog log = logOf(10, LogEntry.Timestamp.UNKNOWN, 30);
 
-        assertThat(new ValuePages(log, new LogWatch(log)).page(Map.of("from", time(20)), PERMIT).values())
+        assertThat(pages(log).page(Map.of("from", time(20)), PERMIT).values())
                 .extracting(DeliveredValue::time).containsExactly(null, time(30)[0]);
     }
 

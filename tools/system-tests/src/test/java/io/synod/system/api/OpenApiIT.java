@@ -200,7 +200,8 @@ class OpenApiIT {
 
     private void reads() {
         JsonNode position = call(200, "GET /api/position?wait=5000", "");
-        JsonNode values = call(200, "GET /api/values?stream=seat-*&order=newest&limit=10", "").path("values");
+        JsonNode values = call(200, "GET /api/values?stream=seat-*&order=newest&limit=10&linearizable=true", "")
+                .path("values");
         assertThat(values).hasSize(3);
         assertThat(values.findValues("time")).hasSize(3);
         call(200, "GET /api/values?from=2020-01-01T00:00:00Z&wait=1&log=" + position.path("log").asString() + "&client="
@@ -208,7 +209,7 @@ class OpenApiIT {
         HttpResponse<String> lines = send("GET /api/values?from=1&follow=true&to=" + position.path("instance").asLong(),
                 "", "Accept", "application/x-ndjson");
         assertThat(lines.body()).contains("Cancelled").hasLineCount(4);
-        JsonNode streams = call(200, "GET /api/streams?prefix=s&after=seat-6&limit=1", "");
+        JsonNode streams = call(200, "GET /api/streams?prefix=s&after=seat-6&limit=1&linearizable=true", "");
         assertThat(streams.at("/streams/0/time")).isEqualTo(values.at("/0/time"));
         assertThat(streams.path("next").asString()).isEqualTo("seat-7");
         assertThat(call(200, "GET /api/streams?after=show", "").path("next").isNull()).isTrue();

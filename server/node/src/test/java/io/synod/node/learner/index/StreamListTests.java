@@ -9,6 +9,7 @@ import static org.mockito.Mockito.withSettings;
 
 import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
@@ -276,7 +277,8 @@ class StreamListTests {
         write(List.of("a"));
         DeliveredLog log = logInMemory(2);
         try (StreamIndex index = IndexRig.index(log, Files.createFile(directory.resolve("file")).resolve("index"))) {
-            assertThatThrownBy(() -> new StreamPages(log, index).page(Map.of(), Rights.ALL))
+            assertThatThrownBy(() -> new StreamPages(log, index).page(Map.of(), Rights.ALL,
+                    millis -> new ReadIndex(1, LOG, 1)))
                     .isInstanceOf(ProblemException.class)
                     .hasMessageContaining("is being built at this learner, and has reached instance 0 of 1");
         }
@@ -289,11 +291,12 @@ class StreamListTests {
         log.cutOff("no acceptor answers");
         try (StreamIndex index = IndexRig.index(log, null)) {
             assertThat(new StreamPages(log, index)
-                    .page(Map.of("prefix", new String[] {"a-*"}, "after", new String[] {"a-2"}), Rights.ALL))
+                    .page(Map.of("prefix", new String[] {"a-*"}, "after", new String[] {"a-2"}, "linearizable",
+                            new String[] {"true"}), Rights.ALL, millis -> new ReadIndex(1, LOG, 4)))
                     .isEqualTo(new StreamPages.Page(
                             List.of(new StreamPages.Summary("a-3", "4:0", "1970-01-01T00:00:04Z"),
                                     new StreamPages.Summary("a-4", "5:0", null)),
-                            null, LOG.toString(), 5, false, null, "no acceptor answers"));
+                            null, LOG.toString(), 5, false, 4L, null, "no acceptor answers"));
         }
     }
 }
