@@ -46,6 +46,7 @@ class MockLog:
         self.knows_losses = True
         """A host up to 0.4.0 does not say what a single stream has lost."""
         self.last = 1
+        self.last_erasure = 0
         self.value_chars_max = 1 << 20
         self.time = datetime(2026, 1, 1, tzinfo=UTC)
         """The time that the next appends get."""
@@ -88,6 +89,7 @@ class MockLog:
     def erase(self, request: Json) -> Json:
         with self.changed:
             self.last += 1
+            self.last_erasure = self.last
             entries = self._select([request["stream"]], (0, 0))
             for entry in entries:
                 if (entry["instance"], entry["index"]) <= _place(request.get("upTo", f"{self.last}:0")):
@@ -143,7 +145,7 @@ class MockLog:
     def page(self, query: dict[str, list[str]], frozen_at: int | None) -> Json:
         """A page has three values at most, so that a short read has several."""
         with self.changed:
-            start, is_complete = self._start(query["from"][0])
+            start, is_complete = self._start(query["from"][0].replace("latest", f"{(frozen_at or self.last) + 1}:0"))
             if self._is_other(query.get("log", [self.id])[0], start):
                 return {"problem": "other-log"}
             if start[0] < self.first:
@@ -162,6 +164,7 @@ class MockLog:
             if self.knows_losses and "stream" in query:
                 selected = self._select(query["stream"], (0, 0))
                 page["complete"] = is_complete or all(entry["instance"] >= self.first for entry in selected)
+                page["lastErasure"] = self.last_erasure
                 page["erased"] = any("erased" in entry for entry in self._select(query["stream"], start))
             return page
 
@@ -207,6 +210,12 @@ class MockHost(ThreadingHTTPServer):
         self.has_quorum = threading.Event()
         self.has_quorum.set()
         self.frozen_at: int | None = None
+        self.behind_at: int | None = None
+        """Makes the pages that are not linearizable end at this instance, as behind a balancer with a slow learner."""
+        self.linearizable: Literal["confirms", "ignores", "refuses"] = "confirms"
+        """What the host does with the parameter of that name."""
+        self.reads: list[str] = []
+        """The reads that have arrived, such as `values 3:0 linearizable`."""
         self.connections: list[socket.socket] = []
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
 
@@ -229,6 +238,16 @@ class MockHost(ThreadingHTTPServer):
         for connection in self.connections:
             with suppress(OSError):
                 connection.shutdown(socket.SHUT_RDWR)
+
+    def read(self, kind: str, query: dict[str, list[str]]) -> Json:
+        self.reads.append(" ".join([kind, *query.get("from", ()), *(query.keys() & {"linearizable"})]))
+        page = self.log.page if kind == "values" else self.log.streams
+        if "linearizable" not in query or self.linearizable == "ignores":
+            return page(query, self.behind_at or self.frozen_at)
+        if self.linearizable == "refuses":
+            return {"problem": "bad-request", "detail": "there is no parameter 'linearizable'"}
+        self.has_quorum.wait()
+        return {"readIndex": self.log.last} | page(query, None)
 
     def write(self, append: Json, key: str) -> Json:
         self.running.wait()
@@ -278,12 +297,11 @@ class _Handler(BaseHTTPRequestHandler):
         elif url.path == "/api/appends" and host.takes_appends:
             self._answer(host.write(json.loads(body), self.headers["Idempotency-Key"]))
         elif url.path == "/api/position" and host.serves_reads:
+            host.reads.append("position")
             host.has_quorum.wait()
             self._answer({"log": log.id, "instance": log.last})
-        elif url.path == "/api/values" and host.serves_reads:
-            self._answer(log.page(parse_qs(url.query), host.frozen_at))
-        elif url.path == "/api/streams" and host.serves_reads:
-            self._answer(log.streams(parse_qs(url.query, keep_blank_values=True), host.frozen_at))
+        elif url.path in ("/api/values", "/api/streams") and host.serves_reads:
+            self._answer(host.read(url.path.removeprefix("/api/"), parse_qs(url.query, keep_blank_values=True)))
         elif url.path == "/api/erasures" and host.held_erasures is not None:
             host.held_erasures.append(json.loads(body))
             self._answer({"problem": "unknown"})

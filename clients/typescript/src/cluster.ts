@@ -1,5 +1,6 @@
 import { InvalidRequestError } from './errors.js';
 import { type Attempt, Failover, type Limits } from './failover.js';
+import { HighWaterMark } from './high-water-mark.js';
 import { bodyOf, Failure, TokenError } from './problems.js';
 import { pause, unlessAborted } from './signals.js';
 import type { Tokens } from './tokens.js';
@@ -14,14 +15,33 @@ export interface ReadIndex {
   readonly instance: number;
 }
 
+/** What a page of values shares with a page of streams. */
+interface Paged {
+  readonly logId: string;
+  readonly lastInstance: number;
+  /** Present only if the host has confirmed the page with a quorum. */
+  readonly readIndex?: number;
+}
+
+/** For so long a host that could not confirm a page is not asked to. It may be upgraded afterwards. */
+const OLD_HOST_MILLIS = 10_000;
 const NO_LOG = '0000000000000000';
 /** A learner without a quorum says so after this time, which gives a better error than its silence would. */
 const READ_INDEX_WAIT_MILLIS = 3000;
 /** The pauses before a call asks for another token. A supplier, or a host, may learn of a new token a little late. */
 const RENEWAL_PAUSES_MILLIS = [0, 100, 400, 1000, 1500];
 
+/** A host may have restarted since it gave a read index, and a proxy may pass each request to another learner. */
+export function requireReached<P extends Paged>(page: P, point: ReadIndex): P {
+  if (page.logId !== point.log) throw new Failure('busy', 'the log is changing');
+  if (page.lastInstance < point.instance) throw new Failure('busy', 'it is behind');
+  return page;
+}
+
 /** The hosts of one connection string. It remembers which host served each kind of call, and asks that host first. */
 export class Cluster {
+  readonly mark = new HighWaterMark();
+  readonly #oldUntil = new Map<string, number>();
   readonly #preferred = new Map<Door, string>();
   readonly #closed = new AbortController();
 
@@ -92,7 +112,24 @@ export class Cluster {
     const { log, instance } = point;
     if (log === undefined || instance === undefined) throw new Failure('lost', 'the answer is not one of Synod');
     if (log === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
+    this.mark.raise(log, instance);
     return { log, instance };
+  }
+
+  /** Gets a page from a host that has all that was acknowledged so far. A host of 0.4.0 needs two requests for it. */
+  async getConfirmed<P extends Paged>(origin: string, path: string, signal: AbortSignal): Promise<P> {
+    if (performance.now() >= (this.#oldUntil.get(origin) ?? 0)) {
+      try {
+        const page = await this.get<P>(origin, `${path}&linearizable=true`, signal);
+        if (page.logId === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
+        if (page.readIndex !== undefined) return page;
+      } catch (error) {
+        if (!(error instanceof InvalidRequestError && error.message.includes("'linearizable'"))) throw error;
+      }
+      this.#oldUntil.set(origin, performance.now() + OLD_HOST_MILLIS);
+    }
+    const point = await this.readIndex(origin, signal);
+    return { ...requireReached(await this.get<P>(origin, path, signal), point), readIndex: point.instance };
   }
 
   close(): void {

@@ -1,6 +1,6 @@
-import type { Cluster, ReadIndex } from './cluster.js';
+import { type Cluster, requireReached } from './cluster.js';
 import type { RawEntry } from './entry.js';
-import { InvalidRequestError, LogGoneError, UnavailableError } from './errors.js';
+import { InvalidRequestError, LogGoneError, OtherLogError, UnavailableError } from './errors.js';
 import { Position } from './position.js';
 import { Failure } from './problems.js';
 
@@ -14,6 +14,12 @@ export type Start = Position | Date | 'earliest' | 'latest';
 export interface Page {
   readonly values: readonly RawEntry[];
   readonly next: Position;
+  /** False if retention may have dropped earlier values of the streams. */
+  readonly isComplete: boolean;
+  /** Whether a value of the streams may be erased in this part of the log. */
+  readonly hasErased: boolean;
+  /** The values reflect the erasures up to this instance, and the host had no later one; undefined if not known. */
+  readonly lastErasure: number | undefined;
 }
 
 interface RawPage {
@@ -23,8 +29,10 @@ interface RawPage {
   readonly firstInstance: number;
   readonly lastInstance: number;
   readonly complete: boolean;
-  /** Hosts up to 0.4.0 leave it out. */
+  /** Hosts up to 0.4.0 leave out these three. */
   readonly erased?: boolean;
+  readonly lastErasure?: number;
+  readonly readIndex?: number;
   readonly stopped?: string;
   readonly paused?: string;
 }
@@ -49,13 +57,11 @@ export class Cursor {
   #seen = { instance: 0, at: -Infinity };
   #isCurrent = false;
   #hasReachedTime = false;
-  #isComplete = true;
-  #hasErased = false;
 
   /**
    * @param from undefined for the beginning of the log. Retention must then have dropped no value of the streams
    * @param next where an earlier cursor with the same start has stopped
-   * @param findsErasures whether {@link hasErased} is needed, which costs a further request at an older host
+   * @param findsErasures whether a page's `hasErased` is needed, which costs a further request at an older host
    */
   constructor(
     private readonly cluster: Cluster,
@@ -82,44 +88,63 @@ export class Cursor {
     return this.#isCurrent;
   }
 
-  /** False if retention may have dropped values of the streams before the first page. */
-  get isComplete(): boolean {
-    return this.#isComplete;
-  }
-
-  /** Whether a value of the streams may be erased in the pages so far. */
-  get hasErased(): boolean {
-    return this.#hasErased;
+  /**
+   * Returns the first page as some learner has it, without a quorum, and does not move the cursor. It returns undefined
+   * if that learner lacks what this client has written or read, or has an objection that only a quorum could confirm.
+   */
+  async peek(signal: AbortSignal | undefined, deadline: number): Promise<{ page: Page; isLast: boolean } | undefined> {
+    const mark = this.cluster.mark.value;
+    if (mark === undefined) return undefined;
+    return this.cluster.call('read', { deadline, signal }, async (origin, abort) => {
+      try {
+        const raw = await this.#fetch(origin, 0, false, abort);
+        if (raw.logId !== mark.log || raw.lastInstance < mark.instance) return undefined;
+        const page = this.#take(raw);
+        return { page, isLast: page.next.instance > raw.lastInstance };
+      } catch (error) {
+        if (error instanceof OtherLogError || (error instanceof Failure && error.kind === 'gone')) return undefined;
+        throw error;
+      }
+    });
   }
 
   /** Returns the next page. At the end of the log, it waits a short time for values. */
-  async page(signal: AbortSignal | undefined): Promise<Page> {
+  async page(signal: AbortSignal | undefined, deadline = this.cluster.deadline()): Promise<Page> {
     const proven = this.#proven;
     const waitMillis = proven !== undefined && this.hasPassedReadIndex ? WAIT_MILLIS : 0;
-    const limits = { deadline: this.cluster.deadline() + waitMillis, signal, waitMillis };
+    const limits = { deadline: deadline + waitMillis, signal, waitMillis };
     // After any failure, the learner has to prove again that it is current.
     let trusted = proven;
     this.#proven = undefined;
-    const { origin, point, page } = await this.cluster.call('read', limits, async (host, abort) => {
+    const { origin, page } = await this.cluster.call('read', limits, async (host, abort) => {
       const known = trusted?.origin === host ? trusted : undefined;
       trusted = undefined;
-      const reached: ReadIndex | undefined = known ? undefined : await this.cluster.readIndex(host, abort);
-      const fetched = await this.#fetch(host, known ? waitMillis : 0, abort);
-      if (fetched.logId !== (known ?? reached)?.log) throw new Failure('busy', 'the log is changing');
-      return { origin: host, point: reached, page: fetched };
+      const fetched = await this.#fetch(host, known ? waitMillis : 0, known === undefined, abort);
+      return { origin: host, page: known ? requireReached(fetched, { log: known.log, instance: this.#end }) : fetched };
     });
-    const next = this.#next = Position.parse(`${page.logId}/${page.next}`);
-    this.#isComplete &&= page.complete;
-    this.#hasErased ||= page.erased ?? page.values.some(({ erased }) => erased);
+    const taken = this.#take(page);
+    const next = this.#next = taken.next;
     const now = performance.now();
-    const proof = point ? { origin, log: point.log, at: now } : proven;
+    const proof = page.readIndex === undefined ? proven : { origin, log: page.logId, at: now };
     this.#proven = proof && page.values.length === 0 && now - proof.at > PROOF_MILLIS ? undefined : proof;
-    if (point) this.#end = point.instance;
+    this.#end = page.readIndex ?? this.#end;
     // A busy log grows while a page is made, so even a fast reader reaches only the end that the page before has seen.
     const recentEnd = now - this.#seen.at < PROOF_MILLIS ? this.#seen.instance : page.lastInstance;
     this.#isCurrent = this.hasPassedReadIndex && next.instance > recentEnd;
     this.#seen = { instance: page.lastInstance, at: now };
-    return { values: this.#sinceStart(page.values), next };
+    return taken;
+  }
+
+  #take(page: RawPage): Page {
+    const next = Position.parse(`${page.logId}/${page.next}`);
+    this.cluster.mark.raise(page.logId, page.lastInstance);
+    return {
+      values: this.#sinceStart(page.values),
+      next,
+      isComplete: page.complete,
+      hasErased: page.erased ?? page.values.some(({ erased }) => erased),
+      lastErasure: page.lastErasure,
+    };
   }
 
   /** Like {@link page}, but outlasts any outage. It returns undefined once the signal or the log's close ends it. */
@@ -137,7 +162,7 @@ export class Cursor {
     }
   }
 
-  async #fetch(origin: string, waitMillis: number, signal: AbortSignal): Promise<RawPage> {
+  async #fetch(origin: string, waitMillis: number, confirms: boolean, signal: AbortSignal): Promise<RawPage> {
     const query = new URLSearchParams(this.streams.map((stream) => ['stream', stream]));
     if (this.#next !== undefined) query.set('log', this.#next.log);
     query.set('from', this.#next?.place
@@ -146,7 +171,9 @@ export class Cursor {
     if (waitMillis > 0) query.set('wait', String(waitMillis));
     let page: RawPage;
     try {
-      page = await this.cluster.get<RawPage>(origin, `/api/values?${query.toString()}`, signal);
+      const path = `/api/values?${query.toString()}`;
+      page = confirms ? await this.cluster.getConfirmed<RawPage>(origin, path, signal)
+        : await this.cluster.get<RawPage>(origin, path, signal);
     } catch (error) {
       // Another learner may retain more.
       throw error instanceof LogGoneError ? new Failure('gone', error.message) : error;
@@ -158,7 +185,9 @@ export class Cursor {
         + " missing; { from: 'earliest' } reads what is left");
     }
     const isSilent = page.erased === undefined && this.findsErasures && this.streams.length > 0;
-    return isSilent ? { ...page, erased: await this.#hasAnyErasure(origin, signal) } : page;
+    if (!isSilent) return page;
+    const erased = await this.#hasAnyErasure(origin, signal);
+    return erased ? { ...page, erased } : { ...page, erased, lastErasure: 0 };
   }
 
   /** A host of 0.4.0 knows only whether the log has any erasure, and an older host has none. */

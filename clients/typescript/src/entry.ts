@@ -33,7 +33,9 @@ const utf8 = new TextEncoder();
 export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry): Entry<T> {
   const position = Position.of(log, raw.instance, raw.index);
   const time = raw.time === undefined ? undefined : new Date(raw.time);
-  const { streams = [], headers = {} } = raw;
+  // An update decodes the same raw entry for each attempt, and the application may change what it gets.
+  const streams = [...raw.streams ?? []];
+  const headers = { ...raw.headers };
   if (raw.erased) {
     const entry = {
       get value(): never {

@@ -16,6 +16,7 @@ import { Stream } from './stream.js';
 import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
 import { Tokens, type TokenSupplier } from './tokens.js';
 import type { Transport } from './transport.js';
+import type { Queues } from './turns.js';
 
 export interface ConnectOptions<T> {
   /** The default is `json`. */
@@ -38,6 +39,7 @@ export class Log<T> {
   readonly #cluster: Cluster;
   readonly #appender: Appender;
   readonly #codec: Codec<T>;
+  readonly #queues: Queues = new Map();
 
   private constructor(cluster: Cluster, codec: Codec<T>) {
     this.#cluster = cluster;
@@ -104,7 +106,7 @@ export class Log<T> {
 
   /** Selects up to 16 streams. A name that ends in `*` selects all with that prefix, and no name the whole log. */
   stream(...names: string[]): Stream<T> {
-    return new Stream(this.#cluster, this.#appender, this.#codec, requireNames(names));
+    return new Stream(this.#cluster, this.#appender, this.#queues, this.#codec, requireNames(names));
   }
 
   /**

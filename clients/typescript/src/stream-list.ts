@@ -2,7 +2,6 @@ import { isText, requireKnown } from './append.js';
 import type { Cluster } from './cluster.js';
 import { InvalidRequestError } from './errors.js';
 import { Position } from './position.js';
-import { Failure } from './problems.js';
 
 export interface ListOptions {
   /** Only the streams whose names begin so. One `*` at the end is ignored. */
@@ -40,7 +39,7 @@ interface RawPage {
   readonly complete: boolean;
 }
 
-/** Asks for one page. A host must first show that it has all that was acknowledged so far. */
+/** Asks for one page. A host must show that it has all that was acknowledged so far. */
 export async function listStreams(cluster: Cluster, options: ListOptions): Promise<StreamPage> {
   requireKnown(options, ['prefix', 'after', 'limit', 'signal']);
   const { prefix = '', after = '', limit = 100, signal } = options;
@@ -48,10 +47,8 @@ export async function listStreams(cluster: Cluster, options: ListOptions): Promi
   const query = `prefix=${encodeURIComponent(prefix)}&after=${encodeURIComponent(after)}`
     + `&limit=${encodeURIComponent(limit)}`;
   return cluster.call('read', { deadline: cluster.deadline(), signal }, async (origin, abort) => {
-    const point = await cluster.readIndex(origin, abort);
-    const page = await cluster.get<RawPage>(origin, `/api/streams?${query}`, abort);
-    // The host may have restarted between the two requests, or a proxy may have passed them to different learners.
-    if (page.logId !== point.log || page.lastInstance < point.instance) throw new Failure('busy', 'it is behind');
+    const page = await cluster.getConfirmed<RawPage>(origin, `/api/streams?${query}`, abort);
+    cluster.mark.raise(page.logId, page.lastInstance);
     const streams = page.streams.map(({ name, position, time }) => ({
       name,
       position: Position.parse(`${page.logId}/${position}`),

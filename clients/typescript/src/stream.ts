@@ -1,15 +1,17 @@
 import {
-  encodeAppend, Labeled, type Labels, requireKnown, requireValues, requireWholeNames, type Values,
+  encodeAppend, type EncodedAppend, Labeled, type Labels, requireKnown, requireValues, requireWholeNames, type Values,
 } from './append.js';
 import type { Appender } from './appender.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
-import { Cursor, type Start } from './cursor.js';
+import type { Start } from './cursor.js';
 import { decodeEntry, type Entry } from './entry.js';
-import { ConflictError, OtherLogError } from './errors.js';
+import { ConflictError, LogGoneError, NotSubmittedError, OtherLogError, UnknownOutcomeError } from './errors.js';
 import { Follower, type FollowOptions } from './follower.js';
-import type { Position } from './position.js';
+import { Position } from './position.js';
+import { HistoryReader, isUnchanged, type RawHistory } from './raw-history.js';
 import { conflictPauseMillis, pause } from './signals.js';
+import { type Queues, Turn } from './turns.js';
 
 /** What streams held when they were read, oldest first. As `ifUnchanged`, it requires that they still hold that. */
 export interface History<T> {
@@ -32,7 +34,13 @@ export interface History<T> {
   readonly hasErased?: boolean;
 }
 
-type Losses = Required<Pick<History<unknown>, 'isComplete' | 'hasErased'>>;
+/** How one attempt of an update has ended without appending. */
+interface Unwritten {
+  /** Absent if the function has returned no values. */
+  readonly failure?: { readonly error: unknown };
+  /** Whether the log has refused the condition, so that a newer history may help. */
+  readonly isOutdated?: boolean;
+}
 
 export interface ReadOptions {
   /**
@@ -55,6 +63,7 @@ export class Stream<T> {
   constructor(
     private readonly cluster: Cluster,
     private readonly appender: Appender,
+    private readonly queues: Queues,
     private readonly codec: Codec<T>,
     readonly names: readonly string[],
   ) {}
@@ -67,14 +76,7 @@ export class Stream<T> {
    */
   async read(options: ReadOptions = {}): Promise<History<T>> {
     requireKnown(options, ['from', 'signal']);
-    const { from, signal } = options;
-    const cursor = new Cursor(this.cluster, this.names, from, undefined, true);
-    const entries: Entry<T>[] = [];
-    for (;;) {
-      const { values, next } = await cursor.page(signal);
-      for (const raw of values) entries.push(decodeEntry(this.codec, next.log, raw));
-      if (cursor.hasPassedReadIndex) return this.#history(entries, next, cursor);
-    }
+    return this.#decode(await new HistoryReader(this.cluster, this.names, options.from, options.signal).read());
   }
 
   /** Returns an iterable that catches up, and then follows the log through failures of hosts. */
@@ -89,47 +91,67 @@ export class Stream<T> {
    * unless it is `labeled` with streams of its own. `decide` gets a history that retention has cut only with
    * `from: 'earliest'`.
    *
+   * The first history has all that this client has written or read, but may lack the newest values of others. If
+   * `decide` returns nothing or throws on such a history, it is called again. Updates of one stream take turns.
+   *
    * @returns the position of the first value; undefined if `decide` returned none
    * @throws ConflictError if conflicts go on for the connection's timeout; any error of a read, an append or `decide`
    */
   async update(decide: Decide<T>, options: UpdateOptions = {}): Promise<Position | undefined> {
     requireKnown(options, ['from', 'signal', 'headers']);
-    const { from, signal, headers } = options;
-    const streams = requireWholeNames(this.names, 'update');
-    let history = await this.read({ from, signal });
-    const deadline = this.cluster.deadline();
-    for (let conflicts = 1; ; conflicts++) {
-      const values = requireValues(await decide(history) ?? []);
-      if (values.length === 0) return undefined;
-      try {
-        const placed = values.map((each) => inStreams(each, streams));
-        const append = encodeAppend(this.codec, placed, { headers, ifUnchanged: history });
-        return await this.appender.append(append, undefined, signal);
-      } catch (error) {
-        const isOutdated = error instanceof ConflictError || error instanceof OtherLogError;
-        if (!isOutdated || performance.now() > deadline) throw error;
-      }
-      await pause(conflictPauseMillis(conflicts), signal);
-      history = await this.#extended(history, signal) ?? await this.read({ from, signal });
-    }
-  }
-
-  /** Returns the history with what has been appended since; undefined if the log is another one now. */
-  async #extended(history: History<T>, signal: AbortSignal | undefined): Promise<History<T> | undefined> {
+    const { from, signal } = options;
+    const reader = new HistoryReader(this.cluster, this.names, from, signal);
+    const firstDeadline = this.cluster.deadline();
+    const turn = new Turn(this.queues, requireWholeNames(this.names, 'update'));
     try {
-      const { entries, next, hasErased } = await this.read({ from: history.next, signal });
-      return next.log !== history.next.log ? undefined : this.#history([...history.entries, ...entries], next, {
-        isComplete: history.isComplete === true, hasErased: history.hasErased === true || hasErased === true,
-      });
-    } catch (error) {
-      if (error instanceof OtherLogError) return undefined;
-      throw error;
+      await turn.wait(this.cluster.timeout, [signal, this.cluster.closed]);
+      // Reading a long history does not use up the time for conflicts.
+      const leftMillis = firstDeadline - performance.now();
+      let known = await reader.peek(firstDeadline);
+      const deadline = performance.now() + leftMillis;
+      for (let conflicts = 0; ;) {
+        const outcome = await this.#attempt(known, (history) => turn.decide(() => decide(history)), options);
+        if (outcome instanceof Position) return outcome;
+        if (!known.isConfirmed) {
+          // No condition has vouched for this history, so the outcome counts only if a quorum knows nothing newer.
+          const earlier = known;
+          known = await reader.refresh(earlier);
+          if (outcome.isOutdated || !isUnchanged(earlier, known)) continue;
+        }
+        if (outcome.failure === undefined) return undefined;
+        if (!outcome.isOutdated || performance.now() > deadline) throw outcome.failure.error;
+        await pause(conflictPauseMillis(++conflicts), signal);
+        known = await reader.refresh(known);
+      }
+    } finally {
+      turn.leave();
     }
   }
 
-  #history(entries: readonly Entry<T>[], next: Position, { isComplete, hasErased }: Losses): History<T> {
+  async #attempt(known: RawHistory, decide: Decide<T>, options: UpdateOptions): Promise<Position | Unwritten> {
+    let append: EncodedAppend;
+    try {
+      const values = requireValues(await decide(this.#decode(known)) ?? []);
+      if (values.length === 0) return {};
+      append = encodeAppend(this.codec, values.map((each) => inStreams(each, this.names)),
+        { headers: options.headers, ifUnchanged: { streams: this.names, next: known.next } });
+    } catch (error) {
+      return { failure: { error } };
+    }
+    try {
+      return await this.appender.append(append, undefined, options.signal);
+    } catch (error) {
+      if (error instanceof UnknownOutcomeError || error instanceof NotSubmittedError) throw error;
+      const isOutdated = error instanceof ConflictError || error instanceof OtherLogError
+        || (error instanceof LogGoneError && !known.isConfirmed);
+      return { failure: { error }, isOutdated };
+    }
+  }
+
+  #decode({ values: raw, next, isComplete, hasErased }: RawHistory): History<T> {
+    const entries = raw.map((each) => decodeEntry(this.codec, next.log, each));
     const values = entries.filter(({ erased }) => !erased).map(({ value }) => value);
-    return { streams: this.names, entries, values, next, isComplete, hasErased };
+    return { streams: [...this.names], entries, values, next, isComplete, hasErased };
   }
 }
 

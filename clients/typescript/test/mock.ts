@@ -27,6 +27,7 @@ const isAtOrAfter = (a: Place, b: Place) => (a.instance - b.instance || a.index 
 export class MockLog extends EventEmitter {
   id = 'aaaaaaaaaaaaaaaa';
   last = 1;
+  lastErasure = 0;
   entries: (Value & Place & { erased?: true })[] = [];
   /** The members that have not finished the erasures. */
   missing: string[] = [];
@@ -84,7 +85,7 @@ export class MockLog extends EventEmitter {
     const ofStream = this.entries.filter(({ streams }) => streams?.includes(stream));
     ofStream.filter((entry) => isAtOrAfter(placeOf(upTo), entry))
       .forEach((entry) => Object.assign(entry, { erased: true, value: '', headers: undefined }));
-    return { ...this.erasure(++this.last), found: ofStream.length > 0 };
+    return { ...this.erasure(this.lastErasure = ++this.last), found: ofStream.length > 0 };
   }
 
   erasure(instance: number): object {
@@ -105,8 +106,12 @@ export class MockHost {
   hangs = false;
   cutOffAt: number | undefined;
   paused: string | undefined;
-  /** Makes lists of streams end at an earlier instance than the host's read index. */
-  indexedUpTo: number | undefined;
+  /** Makes the pages that are not linearizable end at this instance, as behind a balancer with a slow learner. */
+  behindAt: number | undefined;
+  /** What the host does with the parameter of that name. */
+  linearizable: 'confirms' | 'ignores' | 'refuses' = 'confirms';
+  /** The reads that have arrived, such as `values 3:0 linearizable`. */
+  readonly reads: string[] = [];
   /** A host of a version before 0.4.0 does not name the log in an outcome. */
   isOutdated = false;
   /** How many handshakes a hung host has left unanswered, and the client has not given up. */
@@ -128,7 +133,7 @@ export class MockHost {
   readonly #webSockets = new WebSocketServer({ noServer: true, maxPayload: 1 << 20 });
   readonly #server = http.createServer((request, response) => void this.#serve(request, response));
 
-  constructor(private readonly log: MockLog) {
+  constructor(public log: MockLog) {
     this.#server.on('connection', (socket) => this.#sockets.add(socket));
     this.#server.on('upgrade', (request, socket, head) => {
       socket.on('error', () => undefined);
@@ -198,6 +203,18 @@ export class MockHost {
       return this.log.erasure(this.log.entries.some(({ erased }) => erased) ? this.log.last : 0);
     }
     if (pathname.startsWith('/api/erasures/')) return this.log.erasure(Number(pathname.split('/').at(-1)));
+    const isAsked = searchParams.has('linearizable');
+    const words = [pathname.replace('/api/', ''), searchParams.get('from'), isAsked && 'linearizable'];
+    if (request.method === 'GET') this.reads.push(words.filter(Boolean).join(' '));
+    if (isAsked && this.linearizable === 'refuses') {
+      return { problem: 'bad-request', detail: "there is no parameter 'linearizable'" };
+    }
+    if (isAsked && this.linearizable === 'confirms') {
+      if (this.cutOffAt !== undefined) return undefined;
+      const { last } = this.log;
+      const page = pathname === '/api/streams' ? this.#streams(searchParams, last) : this.#page(searchParams, last);
+      return { ...page, readIndex: last };
+    }
     switch (pathname) {
       case '/api/erasures': {
         const erase = JSON.parse(Buffer.concat(await request.toArray() as Buffer[]).toString()) as Erase;
@@ -226,8 +243,7 @@ export class MockHost {
     }
   }
 
-  #streams(query: URLSearchParams) {
-    const lastInstance = this.indexedUpTo ?? this.cutOffAt ?? this.log.last;
+  #streams(query: URLSearchParams, lastInstance = this.behindAt ?? this.cutOffAt ?? this.log.last) {
     const ends = new Map(this.log.entries.filter(({ instance }) => instance >= this.first && instance <= lastInstance)
       .flatMap(({ streams = [], instance, index, time }) =>
         streams.map((name) => [name, { name, position: `${instance}:${index}`, time }] as const)));
@@ -243,8 +259,7 @@ export class MockHost {
     };
   }
 
-  #page(query: URLSearchParams) {
-    const last = this.cutOffAt ?? this.log.last;
+  #page(query: URLSearchParams, last = this.behindAt ?? this.cutOffAt ?? this.log.last) {
     const named = query.get('from') ?? '';
     const isAtEnd = named === 'latest' || named.endsWith('Z');
     const from = placeOf(named === 'earliest' ? `${this.first}` : isAtEnd ? `${last + 1}` : named);
@@ -266,6 +281,7 @@ export class MockHost {
       complete: named !== 'earliest' || (knows && names.length > 0
         ? !selected.some(({ instance }) => instance < this.first) : this.first === 1),
       erased: knows ? selected.some((entry) => entry.erased && isAtOrAfter(entry, from)) : undefined,
+      lastErasure: knows ? this.log.lastErasure : undefined,
       paused: this.paused,
     };
   }

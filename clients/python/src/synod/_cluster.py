@@ -27,6 +27,7 @@ from ._errors import (
     token_error,
     wants_new_token,
 )
+from ._mark import HighWaterMark
 from ._tokens import Supplier, Tokens
 from ._transport import Transport
 
@@ -61,6 +62,9 @@ class Cluster:
     def __init__(self, address: Address, timeout: float, supplier: Supplier | None) -> None:
         self.timeout = timeout
         self.is_closed = False
+        self.mark = HighWaterMark()
+        self.old_until: dict[str, float] = {}
+        """Until when a host that could not confirm a page is not asked to."""
         self._tls = address.tls
         self._tokens = Tokens(address.token, supplier, timeout)
         self._order: dict[Role, list[str]] = {"reads": list(address.hosts), "appends": list(address.hosts)}

@@ -46,11 +46,13 @@ async def erase(cluster: Cluster, stream: str, up_to: Position | EllipsisType | 
     _check_position("up_to", up_to)
     body = json.dumps({"stream": stream, "upTo": place_of(up_to), "logId": up_to.log})
     try:
-        return _erasure_of(await cluster.ask("reads", lambda host: cluster.post(host, "/api/erasures", body)))
+        answer = await cluster.ask("reads", lambda host: cluster.post(host, "/api/erasures", body))
     except UnavailableError as error:
         if error.is_lasting:
             raise
         raise UnknownOutcomeError(f"the erasure may be in the log, or may still get there: {error}") from None
+    cluster.mark.raise_to(answer["logId"], answer["instance"])
+    return _erasure_of(answer)
 
 
 async def erasure(cluster: Cluster, position: Position) -> Erasure:

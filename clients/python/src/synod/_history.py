@@ -89,6 +89,20 @@ class Page:
     last_instance: int
     is_complete: bool
     has_erased: bool
+    last_erasure: int | None
+    """The values reflect the erasures up to this instance, and the host had no later one. `None` if not known."""
+
+
+def joined(pages: list[Page]) -> Page:
+    """Returns consecutive pages as one."""
+    values = [raw for page in pages for raw in page.values]
+    is_complete, has_erased = all(page.is_complete for page in pages), any(page.has_erased for page in pages)
+    return Page(values, pages[-1].next, pages[-1].last_instance, is_complete, has_erased, pages[0].last_erasure)
+
+
+def decode_history(codec: Codec[T], streams: tuple[str, ...], page: Page) -> History[T]:
+    entries = [decode(codec, page.next.log, raw) for raw in page.values]
+    return History(streams, entries, page.next, page.is_complete, page.has_erased)
 
 
 def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
@@ -100,7 +114,7 @@ def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
         value = codec.decode(data)
     except Exception as cause:
         raise _undecodable(position, cause) from cause
-    return Entry(value, position, tuple(raw.get("streams", ())), raw.get("headers", {}), _time_of(raw))
+    return Entry(value, position, tuple(raw.get("streams", ())), dict(raw.get("headers", ())), _time_of(raw))
 
 
 def _undecodable(position: Position, why: object) -> DecodeError:

@@ -20,6 +20,7 @@ from ._position import Position
 from ._reader import Start
 from ._session import Session, exact_selection, selection
 from ._thread import LoopThread, finish
+from ._update import Updating
 from ._writer import Writer
 
 T = TypeVar("T")
@@ -208,8 +209,11 @@ class Stream(Generic[T]):
 
         After a conflict, `decide` is called again with the longer history, until the log's timeout has passed. A value
         that names no stream goes into all these streams. Returns `None` if `decide` does.
+
+        The first history has all that this client has written or read, but may lack the newest values of others. If
+        `decide` returns `None` or raises on such a history, it is called again. Updates of one stream take turns.
         """
-        return finish(self._session.update(self._names, decide, start))
+        return finish(Updating(self._session, self._names, decide, start).run())
 
 
 class Follower(Iterator[Entry[T]]):

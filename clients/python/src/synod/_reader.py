@@ -3,17 +3,20 @@
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime
+from time import monotonic
 from typing import Any, Literal, TypeAlias
 
 from ._cluster import HEDGE_SECONDS, Cluster
-from ._errors import HostError, InvalidRequestError, LogGoneError
-from ._history import Page, StreamPage, decode_streams
+from ._errors import HostError, InvalidRequestError, LogGoneError, OtherLogError
+from ._history import Page, StreamPage, decode_streams, joined
 from ._position import Position, instance_of, place_of, position_at
 
 Start: TypeAlias = Position | datetime | Literal["earliest", "latest"] | None
 
 _PAGE_VALUES = 2_000
 _POSITION_QUERY = {"wait": 3_000}
+_OLD_HOST_SECONDS = 10.0
+"""After this time a host that could not confirm a page may have been upgraded."""
 
 
 def check_start(start: Start) -> None:
@@ -68,9 +71,31 @@ class Reader:
 
     async def end_at(self, host: str) -> Position:
         point = await self._cluster.get(host, "/api/position", _POSITION_QUERY)
-        if point["instance"] == 0:
+        return self._end_after(point["log"], point["instance"])
+
+    def _end_after(self, log: str, read_index: int) -> Position:
+        if read_index == 0:
             raise HostError("the log has not begun yet")
-        return Position(point["log"], point["instance"] + 1, 0)
+        self._cluster.mark.raise_to(log, read_index)
+        return Position(log, read_index + 1, 0)
+
+    async def _get_confirmed(self, host: str, path: str, query: dict[str, Any]) -> tuple[Any, Position]:
+        """Returns a page, and the `end` that its host had reached. A host of 0.4.0 needs two requests for that."""
+        if monotonic() >= self._cluster.old_until.get(host, 0):
+            try:
+                page = await self._cluster.get(host, path, query | {"linearizable": "true"})
+                if "readIndex" in page:
+                    return page, self._end_after(page["logId"], page["readIndex"])
+            except InvalidRequestError as error:
+                if "'linearizable'" not in str(error):
+                    raise
+            self._cluster.old_until[host] = monotonic() + _OLD_HOST_SECONDS
+        end = await self.end_at(host)
+        page = await self._cluster.get(host, path, query)
+        # The host may have restarted between the requests, or a proxy may have passed them to different learners.
+        if not _has_reached(page, end):
+            raise HostError("it is behind")
+        return page, end
 
     async def consumer(self, name: str) -> Position | None:
         """Returns the stored position of a consumer, after all moves that were written before the call."""
@@ -87,11 +112,9 @@ class Reader:
         """Returns a page of streams that covers all that was written before the call."""
 
         async def attempt(host: str) -> StreamPage:
-            end = await self.end_at(host)
-            page = await self._cluster.get(host, "/api/streams", {"prefix": prefix, "after": after, "limit": limit})
-            # The host may have restarted between the requests, or a proxy may have passed them to different learners.
-            if page["logId"] != end.log or page["lastInstance"] + 1 < instance_of(end):
-                raise HostError("it is behind")
+            query = {"prefix": prefix, "after": after, "limit": limit}
+            page, _ = await self._get_confirmed(host, "/api/streams", query)
+            self._cluster.mark.raise_to(page["logId"], page["lastInstance"])
             return decode_streams(page)
 
         return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
@@ -101,13 +124,7 @@ class Reader:
 
         `finds_erasures` says that `has_erased` is needed, which costs a further request at an older host.
         """
-        if start == "latest":
-            start = end
-        query: dict[str, Any] = {"stream": self._streams, "limit": _PAGE_VALUES, "wait": int(wait_seconds * 1_000)}
-        if isinstance(start, Position):
-            query |= {"from": place_of(start), "log": start.log}
-        else:
-            query["from"] = _log_time(start).isoformat() if isinstance(start, datetime) else start or "earliest"
+        query = self._query(start, wait_seconds)
 
         async def attempt(host: str) -> Page:
             page = await self._cluster.get(host, "/api/values", query)
@@ -119,18 +136,7 @@ class Reader:
                     raise HostError("it is changing to another log")
             elif page["lastInstance"] + 1 < instance_of(end):
                 raise HostError("it is behind")
-            if start != "earliest" and not page["complete"]:
-                error = LogGoneError(
-                    f"retention has dropped the log before instance {page['firstInstance']}, so values"
-                    f"{f' since {start}' if start else ''} may be missing; the start 'earliest' reads what is left"
-                )
-                error.problem = "gone"
-                raise error
-            has_erased = page.get("erased", any(raw.get("erased") for raw in page["values"]))
-            if "erased" not in page and finds_erasures and self._streams:
-                has_erased = await self._has_any_erasure(host)
-            following = position_at(page["logId"], page["next"])
-            return Page(page["values"], following, page["lastInstance"], page["complete"], has_erased)
+            return await self._take(host, start, page, finds_erasures=finds_erasures)
 
         return await self._cluster.ask(
             "reads",
@@ -139,6 +145,29 @@ class Reader:
             hedge_seconds=wait_seconds + HEDGE_SECONDS,
             is_stopped=self._is_stopped,
         )
+
+    def _query(self, start: Start, wait_seconds: float = 0) -> dict[str, Any]:
+        query: dict[str, Any] = {"stream": self._streams, "limit": _PAGE_VALUES, "wait": int(wait_seconds * 1_000)}
+        if isinstance(start, Position):
+            return query | {"from": place_of(start), "log": start.log}
+        return query | {"from": _log_time(start).isoformat() if isinstance(start, datetime) else start or "earliest"}
+
+    async def _take(self, host: str, start: Start, page: dict[str, Any], *, finds_erasures: bool = True) -> Page:
+        if start != "earliest" and not page["complete"]:
+            error = LogGoneError(
+                f"retention has dropped the log before instance {page['firstInstance']}, so values"
+                f"{f' since {start}' if start else ''} may be missing; the start 'earliest' reads what is left"
+            )
+            error.problem = "gone"
+            raise error
+        has_erased = page.get("erased", any(raw.get("erased") for raw in page["values"]))
+        last_erasure = page.get("lastErasure")
+        if "erased" not in page and finds_erasures and self._streams:
+            has_erased = await self._has_any_erasure(host)
+            last_erasure = None if has_erased else 0
+        self._cluster.mark.raise_to(page["logId"], page["lastInstance"])
+        following = position_at(page["logId"], page["next"])
+        return Page(page["values"], following, page["lastInstance"], page["complete"], has_erased, last_erasure)
 
     async def _has_any_erasure(self, host: str) -> bool:
         """A host of 0.4.0 knows only whether the log has any erasure, and an older host has none."""
@@ -149,15 +178,42 @@ class Reader:
                 return False
             raise
 
-    async def read(self, start: Start) -> list[Page]:
-        """Returns one or more pages, which together reach from `start` to the present."""
-        end = await self.end()
-        gate = TimeGate(start)
-        pages: list[Page] = []
-        while True:
-            pages.append(gate.admit(await self.page(start, end, finds_erasures=True)))
-            start = pages[-1].next
-            if start.log != end.log:
+    async def peek(self, start: Start, seconds: float) -> Page | None:
+        """Returns the first page as some learner has it, without a quorum.
+
+        Returns `None` if that learner lacks what this client has written or read, or has an objection that only a
+        quorum could confirm.
+        """
+        mark = self._cluster.mark.end
+        # A learner that is behind would begin too early at "latest" or at a time.
+        if mark is None or start == "latest" or isinstance(start, datetime):
+            return None
+
+        async def attempt(host: str) -> Page | None:
+            try:
+                page = await self._cluster.get(host, "/api/values", self._query(start))
+                is_usable = _has_reached(page, mark) and not (page.get("stopped") or page.get("paused"))
+                return await self._take(host, start, page) if is_usable else None
+            except (LogGoneError, OtherLogError):
+                return None
+
+        return await self._cluster.ask("reads", attempt, seconds=seconds)
+
+    async def read(self, start: Start, first_seconds: float | None = None) -> Page:
+        """Returns all from `start` to the present as one page. `first_seconds` is the timeout of the first request."""
+
+        async def attempt(host: str) -> tuple[Page, Position]:
+            page, end = await self._get_confirmed(host, "/api/values", self._query(start))
+            return await self._take(host, start, page), end
+
+        first, end = await self._cluster.ask("reads", attempt, seconds=first_seconds, is_stopped=self._is_stopped)
+        pages = [first]
+        while (following := pages[-1].next).log != end.log or following < end:
+            if following.log != end.log:
                 end = await self.end()
-            elif start >= end:
-                return pages
+            pages.append(await self.page(following, end, finds_erasures=True))
+        return TimeGate(start).admit(joined(pages))
+
+
+def _has_reached(page: dict[str, Any], end: Position) -> bool:
+    return bool(page["logId"] == end.log and page["lastInstance"] + 1 >= instance_of(end))

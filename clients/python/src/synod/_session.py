@@ -1,4 +1,4 @@
-"""What both APIs share: a connection, reads, and the loop of read, decide and append.
+"""What both APIs share: a connection, writes and reads.
 
 The coroutines here, and those of followers and consumers, run in the caller's thread, because they call the caller's
 functions and codec. They wait only through a `Bridge`. Under asyncio the bridge simply awaits. In the plain API it
@@ -7,20 +7,19 @@ blocks on an event loop in another thread, so there these coroutines finish with
 
 import asyncio
 import math
-import random
 from collections.abc import Awaitable, Callable, Coroutine
-from time import monotonic
 from typing import Any, Generic, Protocol, TypeVar
 
 from ._address import Address
-from ._append import Append, Encoded, Value, check_name, check_whole_streams, conditions_of, encode, names_of
+from ._append import Append, Encoded, check_name, check_whole_streams
 from ._cluster import Cluster
 from ._codec import Codec
-from ._errors import ConflictError, InvalidRequestError, OtherLogError
-from ._history import History, Page, StreamPage, decode
+from ._errors import InvalidRequestError
+from ._history import History, StreamPage, decode_history
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._tokens import Supplier
+from ._turns import Queues
 from ._writer import Writer
 
 T = TypeVar("T")
@@ -52,6 +51,7 @@ class Session(Generic[T]):
         self.cluster = Cluster(Address.parse(connection), timeout, tokens)
         self.bridge = bridge()
         self.writer = Writer(self.cluster, self.bridge.loop)
+        self.queues: Queues = {}
 
     async def close(self, leaving: BaseException | None) -> None:
         """Runs on the event loop. `leaving` is the exception that ends the caller's `with` block."""
@@ -74,57 +74,13 @@ class Session(Generic[T]):
         return await self.bridge.run(on_loop())
 
     async def read(self, streams: tuple[str, ...], start: Start) -> History[T]:
-        return self._history(streams, await self._pages(streams, start))
+        check_start(start)
+        return decode_history(self.codec, streams, await self.bridge.run(Reader(self.cluster, streams).read(start)))
 
     async def list_streams(self, prefix: str, after: str | None, limit: int) -> StreamPage:
         for name in filter(None, (prefix, after)):
             check_name("stream", name)
         return await self.bridge.run(Reader(self.cluster, ()).list_streams(prefix, after or "", limit))
-
-    async def _pages(self, streams: tuple[str, ...], start: Start) -> list[Page]:
-        check_start(start)
-        return await self.bridge.run(Reader(self.cluster, streams).read(start))
-
-    def _history(self, streams: tuple[str, ...], pages: list[Page]) -> History[T]:
-        entries = [decode(self.codec, page.next.log, raw) for page in pages for raw in page.values]
-        is_complete, has_erased = all(page.is_complete for page in pages), any(page.has_erased for page in pages)
-        return History(streams, entries, pages[-1].next, is_complete, has_erased)
-
-    async def update(
-        self,
-        streams: tuple[str, ...],
-        decide: Callable[[History[T]], Append[T] | Awaitable[Append[T] | None] | None],
-        start: Start,
-    ) -> Position | None:
-        if not streams:
-            raise InvalidRequestError("update needs named streams, and cannot guard the whole log")
-        check_whole_streams(streams)
-        deadline = monotonic() + self.cluster.timeout
-        pause = 0.002
-        pages: list[Page] = []
-        while True:
-            try:
-                pages += await self._pages(streams, pages[-1].next if pages else start)
-            except OtherLogError:
-                if not pages:
-                    raise
-                pages = []
-                continue
-            # The values are decoded anew, because an earlier call of `decide` may have changed them.
-            history = self._history(streams, pages)
-            decided = checked(await self.bridge.resolve(decide(history)))
-            if decided is None:
-                return None
-            try:
-                return await self.write(encode(self.codec, _guarded(decided, history)))
-            except OtherLogError:
-                if monotonic() > deadline:
-                    raise
-            except ConflictError as error:
-                if monotonic() > deadline or not any(conflict.name in streams for conflict in error.conflicts):
-                    raise
-            await self.bridge.run(asyncio.sleep(random.uniform(0, pause)))
-            pause = min(2 * pause, 0.2)
 
 
 def selection(names: tuple[str, ...]) -> tuple[str, ...]:
@@ -146,13 +102,3 @@ def checked(result: Append[T] | None) -> Append[T] | None:
     if result is not None and not isinstance(result, Append):
         raise InvalidRequestError(f"the function must return an Append or None, not {type(result).__name__}")
     return result
-
-
-def _guarded(append: Append[T], history: History[T]) -> Append[T]:
-    def placed(value: T | Value[T]) -> T | Value[T]:
-        own = value if isinstance(value, Value) else Value(value)
-        return Value(own.value, names_of(own.streams) or (() if append.streams else history.streams), own.headers)
-
-    guarded = Append[T](*map(placed, append.values), streams=append.streams, headers=append.headers, key=append.key)
-    guarded.conditions = conditions_of(history) + append.conditions
-    return guarded

@@ -10,10 +10,10 @@ from typing import Any
 
 from ._append import Encoded, append_json
 from ._cluster import ClosedError, Cluster, cancel, logger
-from ._errors import HostError, SynodError, UnavailableError, UnknownOutcomeError, placed
+from ._errors import ConflictError, HostError, SynodError, UnavailableError, UnknownOutcomeError, placed
 from ._outbox import Outbox, Ticket, final_error
 from ._pipeline import Pipeline
-from ._position import Position
+from ._position import Position, instance_of
 
 _APPENDS_MAX = 16_384
 _CHARS_MAX = 16 << 20
@@ -159,6 +159,11 @@ class Writer:
                 self._outbox.give_up(math.inf, UnavailableError(f"an answer was not understood: {error!r}"))
 
     def _settle(self, tickets: list[Ticket]) -> None:
+        # Tickets that are settled together share their instance or their error.
+        outcome = tickets[-1].outcome if tickets else None
+        for seen in [one.actual for one in outcome.conflicts] if isinstance(outcome, ConflictError) else [outcome]:
+            if isinstance(seen, Position):
+                self._cluster.mark.raise_to(seen.log, instance_of(seen))
         with self._changed:
             for ticket in tickets:
                 self._chars -= len(ticket.append.values) + len(ticket.append.rest)

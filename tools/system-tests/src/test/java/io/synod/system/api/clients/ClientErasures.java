@@ -59,6 +59,8 @@ final class ClientErasures {
         Position erasure = operator.erase(ann, null).position();
         assertThat(log.awaitErasure(erasure)).isEqualTo(new Erasure(erasure, true, List.of(), null));
         assertThat(log.erasure(erasure).position()).isEqualTo(erasure);
+        assertThat(replicas.get("replica-0", "/api/values?from=latest&linearizable=true").path("lastErasure").asLong())
+                .isGreaterThanOrEqualTo(erasure.place().instance());
         assertThat(log.list(ann, null, 1).streams()).containsExactly(new Listed(ann, last));
         assertRaises(CONFLICT, () -> log.append(Append.of("stale", ann).ifUnchanged(ann, after(first))));
         log.count(ann).result();

@@ -209,6 +209,28 @@ class ClientScenariosIT {
     }
 
     @Test
+    void readsListsAndUpdatesAtOneReplicaSeeWhatAnotherHasJustAcknowledged() {
+        clients.each(driver -> {
+            String stream = "relayed-" + driver;
+            List<Connection> logs = REPLICAS.stream().map(name -> connect(driver, cluster.httpPort(name))).toList();
+            for (int round = 0; round < 9; round++) {
+                Connection writer = logs.get(round % logs.size());
+                Connection other = logs.get((round + 1) % logs.size());
+                writer.count(stream).result();
+                other.count(stream).result();
+                assertThat(values(writer, stream)).isEqualTo(numbers(3 * round + 2));
+                Position last = writer.append(Append.of(String.valueOf(3 * round + 2), stream));
+                assertThat(other.list(stream, null, 1).streams().getFirst().position()).isEqualTo(last);
+            }
+        });
+        // Without this member, the clients would pass the scenario with two requests for each read.
+        for (String call : List.of("/api/values", "/api/streams")) {
+            assertThat(replicas.get("replica-0", call + "?limit=1&linearizable=true").path("readIndex").asLong())
+                    .isPositive();
+        }
+    }
+
+    @Test
     void aReaderCatchesUpSaysThatItIsCurrentFollowsAndResumes() {
         clients.each(driver -> {
             String stream = "feed-" + driver;
@@ -424,6 +446,7 @@ class ClientScenariosIT {
                 Connection log = connect(driver, port).with(BRIEFLY);
                 assertRaises(UNKNOWN_OUTCOME, () -> log.append(of(appends, driver)));
                 assertRaises(UNAVAILABLE, () -> values(log, "doubt-" + driver));
+                assertRaises(UNAVAILABLE, () -> log.list("doubt-", null, 1));
             });
         }
         clients.each(driver -> {
