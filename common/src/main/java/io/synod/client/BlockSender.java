@@ -7,6 +7,8 @@ import io.synod.client.pacing.SendWindow;
 import io.synod.protocol.SessionId;
 import io.synod.role.Effects;
 import io.synod.role.ProposerChoice;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -19,12 +21,18 @@ final class BlockSender {
      */
     private static final long RESEND_BURST_BYTES = 256 << 10;
 
+    /** The leader queues a message as a whole, so a message must stay small against the leader's queue. */
+    private static final int BLOCKS_A_MESSAGE_MAX = 256;
+
     private final ClientSettings settings;
     private final ResendTimeout resendTimeout;
     private final SubmitAttempts attempts;
     private final OutstandingValues outstanding;
     private final ResendTimer timer;
     private final SendWindow window;
+    /** The new blocks of the next message. Each value with a key is a block, and seldom fills a message. */
+    private final List<Block> gathered = new ArrayList<>();
+    private int gatheredBytes;
 
     /** Whether a block is waiting to be resent because its last send was refused. */
     private boolean refusedWait;
@@ -203,11 +211,25 @@ final class BlockSender {
         while (valuesRoom > 0 && outstanding.waitingValues() > 0) {
             long bytesRoom = settings.windowBytes() - outstanding.sealedBytes();
             if (bytesRoom <= 0) {
-                return;
+                break;
             }
             Block block = outstanding.seal(session, valuesRoom, Math.min(bytesRoom, blockBytesMax));
             valuesRoom -= block.count;
-            send(block, nowNanos, effects);
+            if (gatheredBytes + block.entries.length() > blockBytesMax || gathered.size() == BLOCKS_A_MESSAGE_MAX) {
+                sendGathered(nowNanos, effects);
+            }
+            gathered.add(block);
+            gatheredBytes += block.entries.length();
+        }
+        sendGathered(nowNanos, effects);
+    }
+
+    private void sendGathered(long nowNanos, Effects effects) {
+        if (!gathered.isEmpty()) {
+            attempts.sendNew(gathered, gatheredBytes, nowNanos, effects);
+            timer.sent(nowNanos);
+            gathered.clear();
+            gatheredBytes = 0;
         }
     }
 

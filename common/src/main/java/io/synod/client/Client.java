@@ -294,7 +294,10 @@ public final class Client implements Role {
                 releaseOutcomes(effects);
             }
             case KeyLocated located -> {
-                locator.onLocated(located);
+                Lane lane = locator.onLocated(located) ? null : bySession.get(located.session());
+                if (lane != null) {
+                    lane.onUnasked(located);
+                }
                 releaseOutcomes(effects);
             }
         }
@@ -312,9 +315,11 @@ public final class Client implements Role {
         counters.refusal();
         proposers.onRefused(from.id(), refused.reason(), refused.leaderId(), nowNanos);
         RefusalReason reason = RefusalReason.of(refused.reason());
-        Block block = attempts.refuse(refused.attempt());
-        if (block != null) {
-            lanes.get(block.lane).onRefused(block, refused.attempt(), reason, nowNanos);
+        List<Block> blocks = attempts.refuse(refused.attempt());
+        if (!blocks.isEmpty()) {
+            // One value that is too large must not fail the blocks that shared its message. Each is resent alone.
+            RefusalReason ofEach = blocks.size() > 1 && reason.isOfContents() ? RefusalReason.NOT_SENT : reason;
+            blocks.forEach(block -> lanes.get(block.lane).onRefused(block, refused.attempt(), ofEach, nowNanos));
             return;
         }
         for (Lane lane : lanes) {

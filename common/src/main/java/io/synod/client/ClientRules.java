@@ -29,4 +29,14 @@ class ClientRules {
     long instanceOfKey(long deliveredAt, long turn) {
         return deliveredAt;
     }
+
+    /**
+     * Returns the number of the value that an announcement belongs to. Announcements may be lost or overtake each
+     * other, so their order says nothing (rule T14).
+     *
+     * @param lastTurn the number of the last value with a key whose turn the client has seen
+     */
+    long numberAnnounced(long named, long lastTurn) {
+        return named;
+    }
 }

@@ -9,10 +9,13 @@ import io.synod.client.view.ClientView;
 import io.synod.learner.output.ValueRun;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.message.KeyLocated;
+import io.synod.protocol.message.LocateKey;
 import io.synod.role.Effects;
 import io.synod.role.LinkWait;
 import io.synod.role.ProposerChoice;
@@ -51,6 +54,7 @@ final class Lane {
     private static final int RENEWALS = 5;
     private final int index;
     private final ClientSettings settings;
+    private final ClientRules rules;
     private final ClientCounters counters;
     private final ProposerChoice proposers;
     private final ResendTimeout resendTimeout;
@@ -65,6 +69,7 @@ final class Lane {
 
     private State state = State.IDLE;
     private SessionId session = NO_SESSION;
+    private KeyWatch watch;
     private long nonceHigh;
     private long nonceLow;
     private int window;
@@ -84,6 +89,8 @@ final class Lane {
             RandomGenerator random) {
         this.index = index;
         this.settings = settings;
+        this.rules = rules;
+        this.watch = new KeyWatch(NO_SESSION, rules);
         this.counters = counters;
         this.proposers = proposers;
         this.resendTimeout = resendTimeout;
@@ -152,6 +159,7 @@ final class Lane {
         requireState(State.OPENING, State.OPEN);
         state = State.OPEN;
         session = opened;
+        watch = new KeyWatch(opened, rules);
         window = Math.min(windowGranted, SessionLimits.FLOOR.windowMax());
         timer.progress(false, nowNanos);
         effects.output(new ClientOutput.SessionOpened(index, session));
@@ -198,7 +206,7 @@ final class Lane {
 
     /** Gives delivered values their outcomes. Returns false if they are not the values that the lane expected next. */
     boolean onDelivered(ValueRun run, long instance, LogId logId, long nowNanos, Effects effects) {
-        Locator.Question question = ask(run, instance, logId, nowNanos);
+        Locator.Question question = ask(run, instance, logId, nowNanos, effects);
         OutstandingValues.Place place =
                 new OutstandingValues.Place(logId, session, instance, run.firstIndex(), question);
         if (!outstanding.deliver(run.firstNumber(), run.count(), place, nowNanos, effects)) {
@@ -217,16 +225,21 @@ final class Lane {
      * was delivered under that key. For other values, it asks for the index of the run's first value, if that index is
      * unknown. Returns null if nothing is missing.
      */
-    private Locator.@Nullable Question ask(ValueRun run, long instance, LogId logId, long nowNanos) {
+    private Locator.@Nullable Question ask(ValueRun run, long instance, LogId logId, long nowNanos, Effects effects) {
         Block block = outstanding.blocks().peekFirst();
         Locator.Question known = block == null ? null : locator.fromPlaces(logId, instance, run, block);
         if (known != null) {
+            var unused = watch.onTurn(instance, run.firstNumber());
             return known;
         }
         ValueKey key = block == null ? null : block.key;
         if (key != null) {
-            return locator.askKey(
-                    logId, instance, session, run.firstNumber(), key.digest(), nowNanos, giveUpNanos(nowNanos));
+            NodeId learner = locator.learner();
+            if (learner != null) {
+                watch.renew(logId, learner, outstanding.nextNumber(), effects);
+            }
+            return locator.askKey(new LocateKey(logId, instance, session, run.firstNumber(), key.digest()), watch,
+                    nowNanos, giveUpNanos(nowNanos));
         }
         return run.firstIndex() == ValueRun.INDEX_UNKNOWN
                 ? locator.ask(logId, instance, session, run.firstNumber(), nowNanos)
@@ -253,6 +266,11 @@ final class Lane {
         if (outstanding.buffer(firstNumber, count, nowNanos)) {
             sender.onBuffered();
         }
+    }
+
+    /** See {@link KeyWatch#onUnasked}. */
+    void onUnasked(KeyLocated answer) {
+        watch.onUnasked(answer);
     }
 
     void onNeedsRenewal(long nowNanos) {

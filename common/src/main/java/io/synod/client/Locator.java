@@ -50,12 +50,12 @@ final class Locator {
     static final class Question {
         private final LogId logId;
         private final Message message;
-        private final long askedNanos;
         private final long giveUpNanos;
         private long nextNanos;
         private long waitNanos = WAIT_NANOS_MIN;
         /** The position in {@link Locator#learners} of the learner that was asked last; -1 before the first send. */
         private int askedOf = -1;
+        private @Nullable KeyWatch watch;
         private boolean answered;
         private int index = Located.UNKNOWN;
         private @Nullable Delivery delivery;
@@ -63,9 +63,15 @@ final class Locator {
         private Question(LogId logId, Message message, long askedNanos, long giveUpNanos) {
             this.logId = logId;
             this.message = message;
-            this.askedNanos = askedNanos;
             this.giveUpNanos = giveUpNanos;
             this.nextNanos = askedNanos;
+        }
+
+        private void answer(KeyLocated located) {
+            if (located.deliveredAt() != KeyLocated.NOWHERE) {
+                delivery = new Delivery(located.deliveredAt(), located.index(), located.value());
+            }
+            answered = true;
         }
 
         /** Whether the question is finished, because an answer came or the client stopped waiting for an answer. */
@@ -157,12 +163,26 @@ final class Locator {
     /**
      * Asks which value was delivered under an idempotency key, and repeats the question until {@code giveUpNanos}. A
      * lane asks when a value with a key is ready for delivery. The answer shows whether the key was used before.
+     * If the answer should be announced, the question is sent only when the announcement is late.
      */
-    Question askKey(
-            LogId logId, long instance, SessionId session, long number, Digest key, long nowNanos, long giveUpNanos) {
-        return ask(
-                new Key(instance, session, number),
-                new Question(logId, new LocateKey(logId, instance, session, number, key), nowNanos, giveUpNanos));
+    Question askKey(LocateKey locate, KeyWatch watch, long nowNanos, long giveUpNanos) {
+        Question question = new Question(locate.logId(), locate, nowNanos, giveUpNanos);
+        KeyLocated announced = watch.onTurn(locate.instance(), locate.number());
+        if (announced != null) {
+            question.answer(announced);
+            return question;
+        }
+        if (watch.covers(locate.number())) {
+            question.watch = watch;
+            await(question, nowNanos);
+        }
+        return ask(new Key(locate.instance(), locate.session(), locate.number()), question);
+    }
+
+    /** Returns the learner that is asked now; null if there is none. */
+    @Nullable
+    NodeId learner() {
+        return learners.isEmpty() ? null : learners.get(learner);
     }
 
     private Question ask(Key key, Question question) {
@@ -170,7 +190,7 @@ final class Locator {
             question.answered = true;
         } else {
             open.put(key, question);
-            nextNanos = question.askedNanos;
+            nextNanos = Math.min(nextNanos, question.nextNanos);
         }
         return question;
     }
@@ -183,14 +203,13 @@ final class Locator {
         }
     }
 
-    void onLocated(KeyLocated located) {
+    /** Returns whether a question has waited for the answer. */
+    boolean onLocated(KeyLocated located) {
         Question question = open.remove(new Key(located.instance(), located.session(), located.number()));
         if (question != null) {
-            if (located.deliveredAt() != KeyLocated.NOWHERE) {
-                question.delivery = new Delivery(located.deliveredAt(), located.index(), located.value());
-            }
-            question.answered = true;
+            question.answer(located);
         }
+        return question != null;
     }
 
     /** Abandons the questions about any log other than {@code present}, because no learner will answer them. */
@@ -230,12 +249,20 @@ final class Locator {
 
     private void send(Question question, long nowNanos, Effects effects) {
         effects.send(learners.get(learner), question.message);
+        if (question.watch != null) {
+            question.watch.onLate();
+            question.watch = null;
+        }
+        await(question, nowNanos);
+    }
+
+    private void await(Question question, long nowNanos) {
         question.askedOf = learner;
         question.nextNanos = nowNanos + question.waitNanos;
         question.waitNanos = Math.min(2 * question.waitNanos, WAIT_NANOS_MAX);
     }
 
     long nextDeadlineNanos() {
-        return nextNanos;
+        return open.isEmpty() ? NEVER : nextNanos;
     }
 }

@@ -87,6 +87,10 @@ final class OutstandingValues {
         return submissions.isEmpty() && blocks.isEmpty();
     }
 
+    long nextNumber() {
+        return nextNumber;
+    }
+
     int waitingValues() {
         return waitingValues;
     }

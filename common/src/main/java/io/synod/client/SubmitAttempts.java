@@ -3,11 +3,14 @@ package io.synod.client;
 import io.synod.protocol.Bytes;
 import io.synod.role.Effects;
 import io.synod.role.ProposerChoice;
-import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Sends {@code Submit} messages to the chosen proposer, and numbers each send. A proposer's refusal names the number of
- * the refused send. This class remembers which block each recent send carried, so it can find the refused block. If the
+ * the refused send. This class remembers which blocks each recent send carried, so it can find them. If the
  * send is too old to be remembered, the refusal is ignored, and the outcome of the block stays uncertain.
  */
 final class SubmitAttempts {
@@ -16,7 +19,9 @@ final class SubmitAttempts {
 
     private final ProposerChoice proposers;
     private final ClientCounters counters;
-    private final @Nullable Block[] blocks = new Block[REMEMBERED];
+    private final List<List<Block>> carried = new ArrayList<>(Collections.nCopies(REMEMBERED, List.of()));
+    /** The sends before this one are forgotten. */
+    private long oldest = 1;
     private long last;
 
     SubmitAttempts(ProposerChoice proposers, ClientCounters counters) {
@@ -35,8 +40,24 @@ final class SubmitAttempts {
         if (block.sends > 0) {
             counters.resent(block.count);
         }
+        send(List.of(block), block.entries, effects);
+        onSent(block, nowNanos);
+    }
+
+    /** Sends blocks for the first time, in one message. */
+    void sendNew(List<Block> blocks, int bytes, long nowNanos, Effects effects) {
+        if (blocks.size() == 1) {
+            send(blocks.getFirst(), nowNanos, effects);
+            return;
+        }
+        ByteBuffer entries = ByteBuffer.allocate(bytes);
+        blocks.forEach(block -> block.entries.writeTo(entries));
+        send(List.copyOf(blocks), Bytes.wrap(entries.array()), effects);
+        blocks.forEach(block -> onSent(block, nowNanos));
+    }
+
+    private void onSent(Block block, long nowNanos) {
         block.timedFromNanos = timedFromNanos(block, nowNanos);
-        send(block, block.entries, effects);
         block.onSent(last, nowNanos);
         block.proposer = proposers.current();
         block.moves = proposers.moves();
@@ -60,30 +81,35 @@ final class SubmitAttempts {
 
     /** Sends entries that have no values, such as the opening of a session. */
     void send(Bytes entries, Effects effects) {
-        send(null, entries, effects);
+        send(List.of(), entries, effects);
     }
 
-    private void send(@Nullable Block block, Bytes entries, Effects effects) {
+    private void send(List<Block> blocks, Bytes entries, Effects effects) {
+        // Finished sends are forgotten early, since each may keep hundreds of blocks in memory.
+        while (oldest <= last && (last - oldest + 1 == REMEMBERED || isOver(carried.get(slot(oldest))))) {
+            carried.set(slot(oldest++), List.of());
+        }
         last++;
-        blocks[slot(last)] = block;
+        carried.set(slot(last), blocks);
         proposers.submit(last, entries, effects);
     }
 
     /**
-     * Counts the refusal of a send, and returns the block that the send carried. Returns null if the send carried no
+     * Counts the refusal of a send, and returns the blocks that the send carried. Returns none if the send carried no
      * block, is no longer remembered, or was already refused.
      */
-    @Nullable
-    Block refuse(long attempt) {
-        if (attempt <= last - REMEMBERED || attempt > last || attempt < 1) {
-            return null;
+    List<Block> refuse(long attempt) {
+        if (attempt < oldest || attempt > last) {
+            return List.of();
         }
-        Block block = blocks[slot(attempt)];
-        blocks[slot(attempt)] = null;
-        if (block != null) {
-            block.attemptsOpen--;
-        }
-        return block;
+        List<Block> blocks = carried.set(slot(attempt), List.of());
+        blocks.forEach(block -> block.attemptsOpen--);
+        return blocks;
+    }
+
+    /** Blocks are released in their order, so the last one speaks for all. */
+    private static boolean isOver(List<Block> blocks) {
+        return blocks.isEmpty() || blocks.getLast().entries.isEmpty();
     }
 
     private static int slot(long attempt) {

@@ -491,6 +491,7 @@ public final class Learner implements Role {
                 return;
             }
             delivery.deliver(logId(), delivered(), decisions.window().takenChecksum(), batch, nowNanos, effects);
+            placeQuestions.announce(logId(), delivered(), effects);
         }
         decisions.follow(changes(), nowNanos, effects);
     }

@@ -2,8 +2,10 @@ package io.synod.submission;
 
 import io.synod.client.ValueKey;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.ValueDigests;
 import io.synod.role.Deterministic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +19,8 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 public record EncodedAppend(AtomicAppend append, LogId log, ValueKey key, Bytes bytes) {
 
-    /**
-     * The stand-in key of every append that has no idempotency key. It identifies nothing: such an append is known only
-     * by its number in its session. Users' keys are printable, so none of them equals this key.
-     */
-    private static final Bytes NO_KEY = Bytes.wrap(new byte[] {2});
+    private static final ValueKey STAND_IN = new ValueKey(AtomicAppend.STAND_IN_KEY,
+            Digest.of(AtomicAppend.STAND_IN_KEY), new ValueDigests(Digest.NONE, Digest.NONE));
 
     /**
      * Encodes an append.
@@ -30,7 +29,7 @@ public record EncodedAppend(AtomicAppend append, LogId log, ValueKey key, Bytes 
      */
     public static EncodedAppend of(AtomicAppend append, @Nullable Bytes key, LogId log) {
         Bytes bytes = append.toBytes();
-        return new EncodedAppend(append, log, ValueKey.of(key != null ? key : NO_KEY, bytes), bytes);
+        return new EncodedAppend(append, log, key == null ? STAND_IN : ValueKey.of(key, bytes), bytes);
     }
 
     /** Returns the append for a log in which its positions are valid too. */

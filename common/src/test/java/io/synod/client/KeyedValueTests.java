@@ -14,6 +14,8 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.message.KeyLocated;
+import io.synod.protocol.message.LocateKey;
+import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.stream.AtomicAppend;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -80,7 +82,10 @@ class KeyedValueTests {
     @Test
     void aKeyThatIsForgottenOrTakenLaterTellsNothing() {
         cluster.locate(submitAndDecide("k", "a"), KeyLocated.NOWHERE, 0, "");
-        cluster.locate(submitAndDecide("l", "a"), cluster.instance() + 1, 0, "a");
+        cluster.submitKeyed("l", "a");
+        cluster.decide(cluster.takeOne());
+        cluster.pass(5);
+        cluster.locate(cluster.takeKeysAsked().getFirst(), cluster.instance() + 1, 0, "a");
         assertThat(cluster.outputs)
                 .containsExactly(
                         new ClientOutput.Unknown(0, 1, 1, cluster.session(), 1),
@@ -159,5 +164,73 @@ class KeyedValueTests {
         cluster.pass(3_000);
 
         assertThat(cluster.client.expectLog(ScriptedCluster.LOG)).isFalse();
+    }
+
+    private void announce(long instance, long number, String value) {
+        cluster.locate(new KeyAsked(cluster.watches.getLast().to(),
+                new LocateKey(LOG, instance, cluster.session(), number, Digest.NONE)), instance, 7, value);
+    }
+
+    private void beginWatch() {
+        cluster.locate(submitAndDecide("first", "a"), 1, 0, "a");
+        cluster.outputs.clear();
+    }
+
+    @Test
+    void t14AnAnnouncementBeforeOrAfterTheVotesSavesTheQuestion() {
+        beginWatch();
+        long instance = cluster.instance() + 1;
+        cluster.submitKeyed("k", "b");
+        announce(instance, 2, "b");
+        assertThat(cluster.outputs).isEmpty();
+        cluster.decide(cluster.takeOne());
+        cluster.submitKeyed("l", "c");
+        cluster.decide(cluster.takeOne());
+        announce(instance + 1, 3, "c");
+
+        assertThat(cluster.outputs).containsExactly(new ClientOutput.Decided(0, 2, 1, LOG, instance, 7, 0),
+                new ClientOutput.Decided(0, 3, 1, LOG, instance + 1, 7, 0));
+        assertThat(cluster.takeKeysAsked()).isEmpty();
+        assertThat(cluster.watches).hasSize(1);
+    }
+
+    @Test
+    void t14ALateAnnouncementIsAskedForAndTheWatchIsRenewed() {
+        beginWatch();
+        cluster.submitKeyed("k", "b");
+        cluster.decide(cluster.takeOne());
+        cluster.watches.clear();
+        cluster.pass(5);
+        KeyAsked asked = cluster.takeKeysAsked().getFirst();
+        cluster.locate(asked, 1, 1, "b");
+        submitAndDecide("l", "c");
+
+        assertThat(cluster.outputs).hasSize(1);
+        assertThat(cluster.watches.getLast().to()).isEqualTo(asked.to());
+    }
+
+    @Test
+    void t14ALearnerThatAnswersTheWatchIsAskedAtOnce() {
+        beginWatch();
+        cluster.locate(cluster.watches.getFirst(), KeyLocated.NOWHERE, 0, "");
+
+        assertThat(submitAndDecide("k", "b").locate().number()).isEqualTo(2);
+        assertThat(cluster.outputs).isEmpty();
+    }
+
+    @Test
+    void valuesWithKeysShareAMessageButNotItsRefusalAsTooLarge() {
+        Bytes value = Bytes.ofUtf8("a");
+        var _ = cluster.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), value), value, cluster.nowNanos());
+        cluster.submitKeyed("l", "too large for the leader");
+        Sent both = cluster.takeOne();
+        assertThat(both.entries()).hasSize(2);
+
+        cluster.refuse(both, SubmitRefused.Reason.TOO_LARGE);
+        cluster.pass(2);
+
+        assertThat(cluster.outputs).isEmpty();
+        assertThat(cluster.takeSent()).hasSize(2).allSatisfy(
+                sent -> assertThat(sent.entries()).singleElement().isInstanceOf(LogEntry.KeyedValue.class));
     }
 }

@@ -84,6 +84,7 @@ final class ScriptedCluster {
     final List<ReadIndex> readIndexes = new ArrayList<>();
     final List<EnvelopesNeeded> needed = new ArrayList<>();
     final List<LearnerOutput> ofLearner = new ArrayList<>();
+    final List<KeyAsked> watches = new ArrayList<>();
     private final List<Sent> sent = new ArrayList<>();
     private final List<Asked> asked = new ArrayList<>();
     private final List<KeyAsked> keysAsked = new ArrayList<>();
@@ -194,7 +195,7 @@ final class ScriptedCluster {
             switch (out.message()) {
                 case Submit submit -> sent.add(new Sent(out.to(), submit));
                 case Locate locate -> asked.add(new Asked(out.to(), locate));
-                case LocateKey locate -> keysAsked.add(new KeyAsked(out.to(), locate));
+                case LocateKey locate -> (locate.isWatch() ? watches : keysAsked).add(new KeyAsked(out.to(), locate));
                 case RegisterLearner register -> {
                     registrations++;
                     say(out.to(), new LearnerRegistered(log, 0, instance, register.values()));

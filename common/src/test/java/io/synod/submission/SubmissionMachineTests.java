@@ -334,6 +334,19 @@ class SubmissionMachineTests {
     }
 
     @Test
+    void t13AReadVouchesOnlyForItsOwnLogAndNotForThatLogsLife() {
+        seenUpTo = 1;
+        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
+        StreamClearance clearance = machine.clearance();
+        ReadEnd read = new ReadEnd(LOG, READ.instance());
+        ReadEnd earlier = new ReadEnd(LOG, READ.instance() - 1);
+        assertThat(clearance.logFor(append(null), LOG, read.then(earlier), 0)).isEqualTo(LOG);
+        assertThat(clearance.logFor(append(null), LOG, earlier, 0)).isNull();
+        assertThat(clearance.logFor(append(null), LOG, earlier.then(new ReadEnd(new LogId(8), 99)), 0)).isNull();
+        assertThat(clearance.logFor(append(null), LOG, read, SubmissionRules.FRESH_NANOS)).isNull();
+    }
+
+    @Test
     void t13OnlyALearnerRefusesAPositionThatTheClientHasNotSeen() {
         logOfPositions = LogId.UNKNOWN;
         seenUpTo = READ.instance() - 1;

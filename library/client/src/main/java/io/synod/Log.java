@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,7 @@ public final class Log<T> {
     public CompletableFuture<Position> append(Append<? extends T> append) {
         String key = append.key == null ? null : checked(append.key);
         List<AtomicAppend.Value> values =
-                append.values.stream().map(one -> new AtomicAppend.Value(one.labels(), encoded(one.value()))).toList();
+                mapped(append.values, one -> new AtomicAppend.Value(one.labels(), encoded(one.value())));
         CompletableFuture<Position> position = new CompletableFuture<>();
         try {
             if (values.size() == 1 && append.conditions.isEmpty() && append.moves.isEmpty()) {
@@ -146,13 +147,10 @@ public final class Log<T> {
                 return submit(labeled, key);
             }
             AtomicAppend atomic = AtomicAppend.of(key != null, values,
-                    append.moves.stream()
-                            .map(move -> new AtomicAppend.Move(move.consumer(), placeOf(move.from()),
-                                    placeOf(move.to())))
-                            .toList(),
-                    append.conditions.stream().map(
-                            condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since())))
-                            .toList());
+                    mapped(append.moves,
+                            move -> new AtomicAppend.Move(move.consumer(), placeOf(move.from()), placeOf(move.to()))),
+                    mapped(append.conditions,
+                            condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since()))));
             appender.append(atomic, key == null ? null : Bytes.ofUtf8(key), logOf(append),
                     outcome -> complete(position, outcome));
         } catch (StreamCalls.ImpossibleException e) {
@@ -161,6 +159,15 @@ public final class Log<T> {
             interrupted(position);
         }
         return position;
+    }
+
+    /** Maps without a stream, which is costly for the one element that most appends have. */
+    private static <A, B> List<B> mapped(List<A> list, Function<A, B> mapping) {
+        List<B> results = new ArrayList<>(list.size());
+        for (A element : list) {
+            results.add(mapping.apply(element));
+        }
+        return results;
     }
 
     private static LogPosition placeOf(@Nullable Position position) {
@@ -173,6 +180,9 @@ public final class Log<T> {
      * this method asks a learner to check each position separately, and returns the learner's log.
      */
     private LogId logOf(Append<? extends T> append) throws StreamCalls.ImpossibleException, InterruptedException {
+        if (append.conditions.size() == 1 && append.moves.isEmpty()) {
+            return append.conditions.getFirst().since().logId();
+        }
         List<Position> positions = Stream.concat(append.conditions.stream().map(Append.Condition::since),
                 append.moves.stream().flatMap(move -> Stream.ofNullable(move.to()))).toList();
         if (positions.stream().allMatch(one -> one.log().equals(positions.getFirst().log()))) {

@@ -4,6 +4,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.QuotedKey;
+import io.synod.protocol.stream.AtomicAppend;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * (rule S8).
  */
 public final class RememberedKeys {
+
+    private static final Digest STAND_IN = Digest.of(AtomicAppend.STAND_IN_KEY);
 
     /** A key, and the value that was delivered under it. */
     public static final class Remembered {
@@ -76,7 +79,7 @@ public final class RememberedKeys {
      * it moves the record to the unquoted key and marks it as used in this instance.
      */
     Digest named(Bytes key, long instance) {
-        Digest bare = Digest.of(QuotedKey.bare(key));
+        Digest bare = key.equals(AtomicAppend.STAND_IN_KEY) ? STAND_IN : Digest.of(QuotedKey.bare(key));
         if (QuotedKey.isMarked(key) && !keys.containsKey(bare)) {
             Remembered quoted = keys.remove(Digest.of(QuotedKey.quoted(key)));
             if (quoted != null) {

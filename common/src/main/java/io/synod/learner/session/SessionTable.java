@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTable implements OpenSessions.Turns {
 
+    /** The turn of a value with a key, whether or not it has delivered anything. */
+    public record KeyedTurn(SessionId session, long number, Digest key) {}
+
     private record Numbered(SessionId session, long number) {}
 
     private final LearnerRules rules;
@@ -52,6 +55,7 @@ public final class SessionTable implements OpenSessions.Turns {
     private long instance;
     private int index;
     private List<ValueRun> runs = List.of();
+    private final List<KeyedTurn> keyedTurns = new ArrayList<>();
     private LateCopy lateCopy = LateCopy.NONE;
 
     private SessionTable(SessionLimits limits, RememberedKeys keys, LearnerRules rules) {
@@ -107,6 +111,11 @@ public final class SessionTable implements OpenSessions.Turns {
 
     public AppendVerdicts verdicts() {
         return verdicts;
+    }
+
+    /** The turns of values with keys in the most recently applied instance. */
+    public List<KeyedTurn> keyedTurns() {
+        return keyedTurns;
     }
 
     /** The open sessions, in the order in which they were opened. */
@@ -184,6 +193,7 @@ public final class SessionTable implements OpenSessions.Turns {
         applied = batch;
         index = 0;
         runs = List.of();
+        keyedTurns.clear();
         lateCopy = LateCopy.NONE;
         sessions.begin(instance, limits, true);
         keys.expire(instance, limits);
@@ -265,6 +275,9 @@ public final class SessionTable implements OpenSessions.Turns {
 
     @Override
     public void deliver(LogEntry.Values values, @Nullable EntryKey key) {
+        if (key != null) {
+            keyedTurns.add(new KeyedTurn(values.session(), values.firstNumber(), key.digest()));
+        }
         AtomicAppend append = appendIn(values, key);
         if (append != null && key != null) {
             judge(append, values, key);

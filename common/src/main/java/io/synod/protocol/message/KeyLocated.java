@@ -4,7 +4,7 @@ import io.synod.protocol.Digest;
 import io.synod.protocol.SessionId;
 
 /**
- * Learner to client: the answer to {@link LocateKey}.
+ * Learner to client: the answer to {@link LocateKey}, or an announcement after {@link LocateKey#watch}.
  *
  * @param instance the instance that the request named
  * @param session the session that the request named

@@ -17,4 +17,18 @@ import io.synod.protocol.SessionId;
  * @param key the digest of the value's idempotency key
  */
 public record LocateKey(LogId logId, long instance, SessionId session, long number, Digest key)
-        implements LearnerMessage {}
+        implements LearnerMessage {
+
+    /**
+     * Returns the request to announce each coming turn of a value with a key by a {@link KeyLocated}, up to a number
+     * (rule T14). It names the instance that opened the session, in which no value of the session has its turn.
+     */
+    public static LocateKey watch(LogId logId, SessionId session, long lastNumber) {
+        return new LocateKey(logId, session.instance(), session, lastNumber, Digest.NONE);
+    }
+
+    /** Whether this message is a {@link #watch}. */
+    public boolean isWatch() {
+        return instance == session.instance() && key.equals(Digest.NONE);
+    }
+}

@@ -15,7 +15,7 @@ import java.util.List;
  * @param conditions one finding for each condition, in the order of the conditions
  * @param consumers for each move, the present position of its consumer; {@link LogPosition#NOWHERE} if the consumer
  *     does not exist
- * @param consumerCount how many consumers the log has
+ * @param consumerCount how many consumers the log has; 0 if the append moves none
  */
 public record AppendFindings(LogId log, List<Finding> conditions, List<LogPosition> consumers, int consumerCount) {
 

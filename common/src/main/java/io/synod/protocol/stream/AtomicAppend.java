@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +32,14 @@ import org.jspecify.annotations.Nullable;
  * @param values the labeled values, each preceded by its length, as in the body of a block of values
  */
 public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves, List<Condition> conditions) {
+
+    /**
+     * The stand-in key of every append that has no idempotency key. It identifies nothing: such an append is known only
+     * by its number in its session. Users' keys are printable, so none of them equals this key.
+     */
+    public static final Bytes STAND_IN_KEY = Bytes.wrap(new byte[] {2});
+
+    private static final int REPLACEMENT = 0xFFFD;
 
     /** One value of an append with its streams and headers, before it is encoded. */
     public record Value(Labels labels, Bytes bytes) {}
@@ -101,8 +108,11 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
     /** Returns the positions that must be valid in the log which takes the append (rule T11). */
     public List<LogPosition> positions() {
-        return Stream.concat(conditions.stream().map(Condition::since), moves.stream().map(Move::to))
-                .filter(position -> !position.isNowhere()).toList();
+        List<LogPosition> positions = new ArrayList<>(conditions.size() + moves.size());
+        conditions.forEach(condition -> positions.add(condition.since));
+        moves.forEach(move -> positions.add(move.to));
+        positions.removeIf(LogPosition::isNowhere);
+        return positions;
     }
 
     /**
@@ -112,7 +122,12 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
      */
     public @Nullable LogPosition positionBeyond(long next) {
         LogPosition end = new LogPosition(next, 0);
-        return positions().stream().filter(end::isBefore).findFirst().orElse(null);
+        for (LogPosition position : positions()) {
+            if (end.isBefore(position)) {
+                return position;
+            }
+        }
+        return null;
     }
 
     /** Returns the append's value at an index, encoded as a {@link LabeledValue}. */
@@ -122,8 +137,10 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
     /** Encodes the append as the single value that is submitted. */
     public Bytes toBytes() {
-        List<Bytes> consumers = moves.stream().map(move -> Bytes.ofUtf8(move.consumer)).toList();
-        List<Bytes> streams = conditions.stream().map(condition -> Bytes.ofUtf8(condition.stream)).toList();
+        List<Bytes> consumers = new ArrayList<>(moves.size());
+        moves.forEach(move -> consumers.add(Bytes.ofUtf8(move.consumer)));
+        List<Bytes> streams = new ArrayList<>(conditions.size());
+        conditions.forEach(condition -> streams.add(Bytes.ofUtf8(condition.stream)));
         ByteBuffer out = ByteBuffer.allocate(LabeledValue.MARK_BYTES + 1 + Short.BYTES + 2 + lengthOf(values, 0)
                 + lengthOf(consumers, 1 + 2 * LogPosition.BYTES) + lengthOf(streams, 1 + LogPosition.BYTES));
         LabeledValue.putMark(LabeledValue.KIND_APPEND, out).put((byte) (hasKey ? 1 : 0))
@@ -144,7 +161,11 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     }
 
     private static int lengthOf(List<Bytes> parts, int overhead) {
-        return Math.toIntExact(parts.stream().mapToLong(part -> part.length() + overhead).sum());
+        long length = 0;
+        for (Bytes part : parts) {
+            length += part.length() + overhead;
+        }
+        return Math.toIntExact(length);
     }
 
     /** Returns this append with the {@linkplain LabeledValue#essence essence} of each value. */
@@ -229,7 +250,8 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
         in.get(bytes);
         String name = new String(bytes, StandardCharsets.UTF_8);
-        if (!Bytes.ofUtf8(name).equals(Bytes.wrap(bytes))) {
+        // The decoder puts the replacement character in the place of whatever is malformed.
+        if (name.indexOf(REPLACEMENT) >= 0 && !Bytes.ofUtf8(name).equals(Bytes.wrap(bytes))) {
             throw new IllegalArgumentException("a name that is no UTF-8");
         }
         return name;

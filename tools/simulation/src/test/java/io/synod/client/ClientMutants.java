@@ -38,4 +38,14 @@ public final class ClientMutants {
             }
         });
     }
+
+    /** An announcement is taken for that of the next value, whichever number it names. */
+    public static Roles takesAnyAnnouncementForTheNext() {
+        return with(new ClientRules() {
+            @Override
+            long numberAnnounced(long named, long lastTurn) {
+                return lastTurn + 1;
+            }
+        });
+    }
 }

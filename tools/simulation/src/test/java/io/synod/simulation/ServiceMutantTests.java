@@ -36,6 +36,8 @@ class ServiceMutantTests {
                         "OriginTable.addAll", Mix.SNAPSHOTS, "passes for whole from"),
                 Arguments.of("omits erased values silently", "io.synod.node.learner.log.WithoutErased",
                         "WithoutErased.noteOmission", Mix.ERASURES, "passes for whole, .* erasure"),
+                Arguments.of("takes an unchanged stream for final", "io.synod.node.reading.StreamChecks",
+                        "StreamChecks.mayChange", Mix.STREAMS, "T13: "),
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),

@@ -109,4 +109,14 @@ public final class SubmissionMutants {
             }
         });
     }
+
+    /** A read of a former log vouches for positions of the present one. */
+    public static Roles trustsAReadOfAnotherLog() {
+        return with(new SubmissionRules() {
+            @Override
+            long readUpTo(ReadEnd read, LogId present) {
+                return read.next();
+            }
+        });
+    }
 }

@@ -16,6 +16,7 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
@@ -112,6 +113,10 @@ public final class StreamChecks {
      * @param logId names the log that the append's positions are of; null for this one
      */
     public AppendFindings check(@Nullable String logId, AtomicAppend append) throws InterruptedException {
+        AppendFindings conflicts = knownConflicts(logId, append);
+        if (conflicts != null) {
+            return conflicts;
+        }
         awaitPresent();
         append.positions().forEach(
                 position -> ReadProblems.requireSameLog(log, logId, position));
@@ -129,6 +134,31 @@ public final class StreamChecks {
                 append.moves().stream().map(move -> all.stream().filter(one -> one.name().equals(move.consumer()))
                         .map(ConsumerPosition::position).findAny().orElse(LogPosition.NOWHERE)).toList(),
                 all.size());
+    }
+
+    /**
+     * Returns the findings if this learner already has a value against each condition, and otherwise null. No later
+     * instance can change such findings, so they need no quorum (rule T15).
+     */
+    private @Nullable AppendFindings knownConflicts(@Nullable String logId, AtomicAppend append) {
+        LogId own = log.logId();
+        if (append.conditions().isEmpty() || !append.moves().isEmpty() || !own.isKnown()
+                || !own.toString().equals(logId) || log.stopped() != null) {
+            return null;
+        }
+        List<AppendFindings.Finding> findings = new ArrayList<>();
+        for (AtomicAppend.Condition condition : append.conditions()) {
+            // The search takes one step only, since the full check would repeat a long one.
+            findings.add(search(condition, scheduler.nanoTime()));
+            if (mayChange(findings.getLast())) {
+                return null;
+            }
+        }
+        return new AppendFindings(own, findings, List.of(), 0);
+    }
+
+    private static boolean mayChange(AppendFindings.Finding finding) {
+        return finding.kind() != AppendFindings.Kind.CHANGED;
     }
 
     /** As {@link EnvelopePages#page}. */

@@ -83,7 +83,12 @@ public final class Reads implements ClusterListener {
                     if (answer instanceof Answer.Ok<Page>(Page page)) {
                         record(read, page, isLinearizable);
                     }
-                    host.after(0, () -> then.accept(answer));
+                    host.after(0, () -> {
+                        if (answer instanceof Answer.Ok<Page>(Page page)) {
+                            host.calls().onRead(page.log, Math.min(page.next.instance(), page.delivered + 1));
+                        }
+                        then.accept(answer);
+                    });
                 });
     }
 
