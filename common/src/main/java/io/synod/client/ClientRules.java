@@ -1,6 +1,8 @@
 package io.synod.client;
 
 import io.synod.client.output.RefusalReason;
+import io.synod.protocol.message.KeyLocated;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +33,14 @@ class ClientRules {
     }
 
     /**
-     * Returns the number of the value that an announcement belongs to. Announcements may be lost or overtake each
-     * other, so their order says nothing (rule T14).
+     * Removes and returns the announcement for a turn; null if none has come. Announcements may be lost or overtake
+     * each other, so their order says nothing (rule T14).
      *
-     * @param lastTurn the number of the last value with a key whose turn the client has seen
+     * @param early the announcements that wait for their turns, by their numbers and in the order of their arrival
      */
-    long numberAnnounced(long named, long lastTurn) {
-        return named;
+    @Nullable
+    KeyLocated takeAnnounced(SequencedMap<Long, KeyLocated> early, long instance, long number) {
+        KeyLocated answer = early.remove(number);
+        return answer != null && answer.instance() == instance ? answer : null;
     }
 }

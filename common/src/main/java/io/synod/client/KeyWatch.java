@@ -7,7 +7,7 @@ import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LocateKey;
 import io.synod.role.Effects;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ final class KeyWatch {
 
     private final SessionId session;
     private final ClientRules rules;
-    private final Map<Long, KeyLocated> early = new LinkedHashMap<>();
+    private final SequencedMap<Long, KeyLocated> early = new LinkedHashMap<>();
     private @Nullable NodeId learner;
     /** The learner was asked in time to announce the numbers from this one on, up to {@link #last}. */
     private long first;
@@ -70,7 +70,7 @@ final class KeyWatch {
             // A learner of a version before 0.5.0 takes the request for a question, and will announce nothing.
             first = answer.number() == last ? Long.MAX_VALUE : first;
         } else if (answer.number() > lastTurn && early.size() < NUMBERS_AHEAD) {
-            early.put(rules.numberAnnounced(answer.number(), lastTurn), answer);
+            early.put(answer.number(), answer);
         }
     }
 
@@ -78,7 +78,6 @@ final class KeyWatch {
     @Nullable
     KeyLocated onTurn(long instance, long number) {
         lastTurn = number;
-        KeyLocated answer = early.remove(number);
-        return answer != null && answer.instance() == instance ? answer : null;
+        return rules.takeAnnounced(early, instance, number);
     }
 }

@@ -44,7 +44,7 @@ public final class StreamClearance {
      * @param append null for labeled values
      * @param present the log that the client's node is in
      */
-    public @Nullable LogId logFor(@Nullable EncodedAppend append, LogId present, ReadEnd read, long nowNanos) {
+    public @Nullable LogId logFor(@Nullable EncodedAppend append, LogId present, ServedEnd read, long nowNanos) {
         return hasStreams(present) ? trustedLog(append, present, read, nowNanos) : null;
     }
 
@@ -54,7 +54,7 @@ public final class StreamClearance {
 
     /** Returns the log in which an append's positions are valid; null if a learner must say (rules T11, T13). */
     @Nullable
-    LogId trustedLog(@Nullable EncodedAppend append, LogId present, ReadEnd read, long nowNanos) {
+    LogId trustedLog(@Nullable EncodedAppend append, LogId present, ServedEnd read, long nowNanos) {
         if (append == null) {
             return LogId.UNKNOWN;
         }

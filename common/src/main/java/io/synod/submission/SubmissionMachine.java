@@ -153,7 +153,7 @@ public final class SubmissionMachine {
 
     private void clearPositions(Object caller, @Nullable EncodedAppend append) {
         noteSeen();
-        LogId trusted = clearance.trustedLog(append, presentLog.get(), ReadEnd.NONE, inputNanos);
+        LogId trusted = clearance.trustedLog(append, presentLog.get(), ServedEnd.NONE, inputNanos);
         if (trusted != null) {
             effects.addLast(new SubmissionEffect.Cleared(caller, trusted));
         } else {

@@ -105,7 +105,7 @@ class SubmissionRules {
      * Returns the instance before which reads have shown the present log to be decided; 0 if they show nothing. A
      * former log may have been longer than the present one is (rule T13).
      */
-    long readUpTo(ReadEnd read, LogId present) {
+    long readUpTo(ServedEnd read, LogId present) {
         return read.log().equals(present) ? read.next() : 0;
     }
 }

@@ -136,7 +136,7 @@ public final class Submissions implements OutputSink {
     private final ConcurrentLinkedQueue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicReference<ReadEnd> readEnd = new AtomicReference<>(ReadEnd.NONE);
+    private final AtomicReference<ServedEnd> servedEnd = new AtomicReference<>(ServedEnd.NONE);
     private volatile StreamClearance clearance;
     private volatile LongConsumer latencyNanos = nanos -> {};
 
@@ -266,12 +266,12 @@ public final class Submissions implements OutputSink {
      * there exist (rule T13). The learner may lag, or belong to a former log. The call does not block.
      */
     public void onRead(LogId log, long nextInstance) {
-        readEnd.accumulateAndGet(new ReadEnd(log, nextInstance), ReadEnd::then);
+        servedEnd.accumulateAndGet(new ServedEnd(log, nextInstance), ServedEnd::then);
     }
 
     /** Returns the log in which the append's positions are valid. */
     private LogId clear(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
-        LogId covered = clearance.logFor(append, presentLog.get(), readEnd.get(), System.nanoTime());
+        LogId covered = clearance.logFor(append, presentLog.get(), servedEnd.get(), System.nanoTime());
         if (covered != null) {
             return covered;
         }

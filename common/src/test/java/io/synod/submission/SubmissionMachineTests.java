@@ -326,10 +326,11 @@ class SubmissionMachineTests {
     void t11PositionsAreTrustedOnlyInThePresentLogAndSoonAfterADecidedAppend() {
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
         StreamClearance clearance = machine.clearance();
-        assertThat(clearance.logFor(append(null), LOG, ReadEnd.NONE, SubmissionRules.FRESH_NANOS - 1)).isEqualTo(LOG);
-        assertThat(clearance.logFor(append(null), LOG, ReadEnd.NONE, SubmissionRules.FRESH_NANOS)).isNull();
-        assertThat(clearance.logFor(append(null).in(new LogId(8)), LOG, ReadEnd.NONE, 0)).isNull();
-        assertThat(clearance.logFor(append(null).in(LogId.UNKNOWN), LOG, ReadEnd.NONE, SubmissionRules.FRESH_NANOS))
+        assertThat(clearance.logFor(append(null), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS - 1))
+                .isEqualTo(LOG);
+        assertThat(clearance.logFor(append(null), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS)).isNull();
+        assertThat(clearance.logFor(append(null).in(new LogId(8)), LOG, ServedEnd.NONE, 0)).isNull();
+        assertThat(clearance.logFor(append(null).in(LogId.UNKNOWN), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS))
                 .isEqualTo(LOG);
     }
 
@@ -338,11 +339,11 @@ class SubmissionMachineTests {
         seenUpTo = 1;
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
         StreamClearance clearance = machine.clearance();
-        ReadEnd read = new ReadEnd(LOG, READ.instance());
-        ReadEnd earlier = new ReadEnd(LOG, READ.instance() - 1);
+        ServedEnd read = new ServedEnd(LOG, READ.instance());
+        ServedEnd earlier = new ServedEnd(LOG, READ.instance() - 1);
         assertThat(clearance.logFor(append(null), LOG, read.then(earlier), 0)).isEqualTo(LOG);
         assertThat(clearance.logFor(append(null), LOG, earlier, 0)).isNull();
-        assertThat(clearance.logFor(append(null), LOG, earlier.then(new ReadEnd(new LogId(8), 99)), 0)).isNull();
+        assertThat(clearance.logFor(append(null), LOG, earlier.then(new ServedEnd(new LogId(8), 99)), 0)).isNull();
         assertThat(clearance.logFor(append(null), LOG, read, SubmissionRules.FRESH_NANOS)).isNull();
     }
 

@@ -1,7 +1,9 @@
 package io.synod.client;
 
 import io.synod.client.output.RefusalReason;
+import io.synod.protocol.message.KeyLocated;
 import io.synod.simulation.node.Roles;
+import java.util.SequencedMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +41,13 @@ public final class ClientMutants {
         });
     }
 
-    /** An announcement is taken for that of the next value, whichever number it names. */
+    /** The newest announcement is taken for that of the next value, whichever number it names. */
     public static Roles takesAnyAnnouncementForTheNext() {
         return with(new ClientRules() {
             @Override
-            long numberAnnounced(long named, long lastTurn) {
-                return lastTurn + 1;
+            @Nullable
+            KeyLocated takeAnnounced(SequencedMap<Long, KeyLocated> early, long instance, long number) {
+                return early.isEmpty() ? null : early.pollLastEntry().getValue();
             }
         });
     }

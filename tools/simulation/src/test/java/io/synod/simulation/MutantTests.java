@@ -95,6 +95,7 @@ class MutantTests {
                         SubmissionMutants.trustsPositionsBeyondTheEnd()),
                 mutant("trusts a read of another log", Mix.RECOVERIES, 200,
                         SubmissionMutants.trustsAReadOfAnotherLog()),
+                mutant("trusts a read beyond its end", Mix.STREAMS, 50, SubmissionMutants.trustsAReadBeyondItsEnd()),
                 mutant("takes any announcement for the next", Mix.STREAMS, 50,
                         ClientMutants.takesAnyAnnouncementForTheNext()),
                 mutant("moves a condition past what is gone", Mix.STREAMS, 100,

@@ -114,8 +114,18 @@ public final class SubmissionMutants {
     public static Roles trustsAReadOfAnotherLog() {
         return with(new SubmissionRules() {
             @Override
-            long readUpTo(ReadEnd read, LogId present) {
+            long readUpTo(ServedEnd read, LogId present) {
                 return read.next();
+            }
+        });
+    }
+
+    /** A read vouches for every position of its log, also for those beyond the read's end. */
+    public static Roles trustsAReadBeyondItsEnd() {
+        return with(new SubmissionRules() {
+            @Override
+            long readUpTo(ServedEnd read, LogId present) {
+                return read.log().equals(present) ? Long.MAX_VALUE : 0;
             }
         });
     }

@@ -10,7 +10,7 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.submission.EncodedAppend;
-import io.synod.submission.ReadEnd;
+import io.synod.submission.ServedEnd;
 import io.synod.submission.SubmissionEffect;
 import io.synod.submission.SubmissionMachine;
 import io.synod.submission.Submissions;
@@ -52,7 +52,7 @@ public final class Calls {
     /** How many values without keys were submitted, and how many of them up to the last decided one. */
     private long withoutKey;
     private long decidedThrough;
-    private ReadEnd readEnd = ReadEnd.NONE;
+    private ServedEnd servedEnd = ServedEnd.NONE;
 
     /** @param afterCalls runs when the machine has taken the calls of a round */
     Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerRequests learners, SeededRandom random,
@@ -118,7 +118,7 @@ public final class Calls {
 
     /** As {@link Submissions#onRead}. */
     public void onRead(LogId log, long nextInstance) {
-        readEnd = readEnd.then(new ReadEnd(log, nextInstance));
+        servedEnd = servedEnd.then(new ServedEnd(log, nextInstance));
     }
 
     /** As {@link Submissions#requireStreams}. */
@@ -133,7 +133,7 @@ public final class Calls {
 
     private void clear(@Nullable EncodedAppend append, Consumer<LogId> cleared,
             Consumer<AppendOutcome.Impossible> failed) {
-        LogId covered = machine.clearance().logFor(append, presentLog.get(), readEnd, host.nowNanos());
+        LogId covered = machine.clearance().logFor(append, presentLog.get(), servedEnd, host.nowNanos());
         if (covered != null) {
             cleared.accept(covered);
         } else {

@@ -8,13 +8,13 @@ import io.synod.role.Deterministic;
  * (rule T13). That says nothing about whether the log is still the cluster's.
  */
 @Deterministic
-public record ReadEnd(LogId log, long next) {
+public record ServedEnd(LogId log, long next) {
 
     /** The end before the first read. */
-    public static final ReadEnd NONE = new ReadEnd(LogId.UNKNOWN, 0);
+    public static final ServedEnd NONE = new ServedEnd(LogId.UNKNOWN, 0);
 
     /** Returns the end after another read, which a lagging learner may have served. */
-    public ReadEnd then(ReadEnd read) {
+    public ServedEnd then(ServedEnd read) {
         return log.equals(read.log) && next >= read.next ? this : read;
     }
 }
