@@ -33,6 +33,8 @@ public final class Multiplexer {
     public static final String PATH = "/ws/connect";
     public static final String PROTOCOL = "synod.connection.v1";
 
+    /** An application that can do without the connection offers this as a second subprotocol. */
+    public static final String OPTIONAL = "synod.optional";
     /** The largest message of the WebSocket, in bytes. */
     public static final int MESSAGE_BYTES_MAX = 64 << 10;
 
@@ -103,7 +105,7 @@ public final class Multiplexer {
         Channel channel = add(id, ANSWER_BYTES_MAX);
         enqueue(OPEN, id, ByteBuffer.wrap(new byte[] {kind.code}));
         channel.begin(first);
-        // A lone call finds room in the socket. An interrupt during the send ends the line, but then no other channel.
+        // A lone call finds room in the socket. An interrupt during the send ends the line, which few others use then.
         if (kind == Channel.Kind.CALL && channels.size() == 1 && !Thread.currentThread().isInterrupted()) {
             sendQueued();
         } else {
@@ -173,7 +175,7 @@ public final class Multiplexer {
     public void write(Line to) throws IOException, InterruptedException {
         writer = Thread.currentThread();
         long beatNanos = System.nanoTime();
-        while (isOpen() || !frames.isEmpty()) {
+        while (isOpen() || !frames.isEmpty() || sending.isLocked()) {
             sending.lockInterruptibly();
             try {
                 if (System.nanoTime() - beatNanos >= 0) {

@@ -5,7 +5,7 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.LogFeed;
-import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.StreamLists;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.Learners;
@@ -423,7 +423,7 @@ public final class Log<T> {
     }
 
     /** A position that a learner has served needs no check when an append names it (rule T13). */
-    void onRead(ReadEnd end) {
+    void onRead(ReadResult end) {
         appender.onRead(end.log(), end.served());
         updates.seen().note(end.log(), end.served() - 1);
     }

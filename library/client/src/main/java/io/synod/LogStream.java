@@ -2,7 +2,7 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogPages;
-import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.LogId;
@@ -56,27 +56,27 @@ public final class LogStream<T> {
     }
 
     /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
-    ReadEnd read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
+    ReadResult read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
         return ask(into -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
                 from == null ? "earliest" : from.instance() + ":" + from.index(), needsWhole, seen, into), entries);
     }
 
+    ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
+        return ask(into -> pages.readAfter(earlier, needsWhole, seen, into), entries);
+    }
+
     private History<T> history(@Nullable Position from) {
         Entries entries = new Entries(null, log.hasErased());
-        ReadEnd end = read(from, false, null, entries);
+        ReadResult end = read(from, false, null, entries);
         return historyOf(entries.all(), end, entries.hasMetErased());
     }
 
-    History<T> historyOf(Collection<StreamEntry<byte[]>> entries, ReadEnd end, boolean hasMetErased) {
+    History<T> historyOf(Collection<StreamEntry<byte[]>> entries, ReadResult end, boolean hasMetErased) {
         List<StreamEntry<T>> decoded = new ArrayList<>(entries.size());
         entries.forEach(entry -> decoded.add(decoded(entry)));
         List<StreamEntry<T>> all = Collections.unmodifiableList(decoded);
         return new History<>(names, end.hasOmittedErased() || hasMetErased ? new ErasedEntries<>(all) : all,
-                nextOf(end), end.isComplete());
-    }
-
-    static Position nextOf(ReadEnd end) {
-        return Position.of(end.log(), end.next().instance(), end.next().index());
+                Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
     }
 
     /**
@@ -91,7 +91,11 @@ public final class LogStream<T> {
      * <p>A history has all that this {@link Synod} has appended, or has read with {@link #read()}, but may lack the
      * newest values of others. The condition finds that out. If the function appends nothing or throws an exception, a
      * quorum confirms its history before the call ends in that way, and the function runs again if the history was
-     * stale. Updates of one stream through one {@code Synod} take turns. A turn holds up the next for at most a second.
+     * stale. No condition notices an erasure, so a history may have values of another client's erasure until that
+     * erasure {@linkplain Erasure#isComplete is complete}.
+     *
+     * <p>Updates of one stream through one {@code Synod} take turns. A turn holds up the next for at most a second, and
+     * an update waits for at most five seconds in all.
      *
      * <p>The function never gets a history from which retention may have dropped values. It does get one from which
      * values were erased, and should ask {@link History#hasErased} if that matters.
@@ -148,13 +152,13 @@ public final class LogStream<T> {
     }
 
     private interface Read {
-        ReadEnd into(Entries entries) throws InterruptedException;
+        ReadResult into(Entries entries) throws InterruptedException;
     }
 
-    private ReadEnd ask(Read read, Entries entries) {
+    private ReadResult ask(Read read, Entries entries) {
         log.submitAll();
         try {
-            ReadEnd end = read.into(entries);
+            ReadResult end = read.into(entries);
             log.onRead(end);
             return end;
         } catch (Failure e) {

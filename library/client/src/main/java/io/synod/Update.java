@@ -1,9 +1,10 @@
 package io.synod;
 
-import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.SeenLog;
 import io.synod.internal.read.StreamTurns;
 import io.synod.internal.read.UpdateMachine;
+import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.stream.StreamLimits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class Update<T> {
     private final @Nullable Position from;
     private final boolean needsWhole;
     /** Why the last attempt has written nothing; null if the function had nothing to write. */
-    private @Nullable Exception failure;
+    private @Nullable Throwable failure;
     private @Nullable Position written;
 
     /**
@@ -75,7 +76,7 @@ final class Update<T> {
     }
 
     @SuppressWarnings("unchecked") // a function in Kotlin throws checked exceptions, which its caller expects unwrapped
-    private static <X extends Exception> void rethrow(Exception thrown) throws X {
+    private static <X extends Throwable> void rethrow(Throwable thrown) throws X {
         throw (X) thrown;
     }
 
@@ -84,11 +85,12 @@ final class Update<T> {
         if (read.pauseNanosMax() > 0) {
             TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(read.pauseNanosMax()));
         }
-        ReadEnd after = read.after();
+        ReadResult after = read.after();
         Entries entries = new Entries(null, false);
         try {
-            ReadEnd end = view.read(after == null ? from : LogStream.nextOf(after), needsWhole,
-                    read.isLinearizable() ? null : log.updates().seen().end(), entries);
+            LogEnd seen = read.isLinearizable() ? null : log.updates().seen().end();
+            ReadResult end = after == null ? view.read(from, needsWhole, seen, entries)
+                    : view.readAfter(after, needsWhole, seen, entries);
             return machine.onRead(List.copyOf(entries.all()), end);
         } catch (LogGoneException e) {
             failure = e;
@@ -115,7 +117,7 @@ final class Update<T> {
                 return machine.onUnwritten();
             }
             outcome = log.append(append.otherwiseTo(streams).guardedBy(history));
-        } catch (Exception e) {
+        } catch (Exception | AssertionError e) {
             failure = e;
             boolean isInterrupted = e instanceof InterruptedException || Thread.currentThread().isInterrupted();
             return isInterrupted ? new UpdateMachine.End() : machine.onUnwritten();
@@ -142,7 +144,7 @@ final class Update<T> {
         return copy;
     }
 
-    private UpdateMachine.Step afterRefusal(Exception why, Append<?> decided, UpdateMachine<?> machine) {
+    private UpdateMachine.Step afterRefusal(Throwable why, Append<?> decided, UpdateMachine<?> machine) {
         if (why instanceof ConflictException conflict) {
             for (ConflictException.Conflict one : conflict.conflicts()) {
                 Position rival = one.actual();
@@ -155,11 +157,10 @@ final class Update<T> {
         if (why instanceof LogGoneException && decided.conditions.isEmpty() && decided.moves.isEmpty()) {
             return machine.onPositionGone(System.nanoTime());
         }
-        // These refusals may follow from what the function has made of a stale history.
-        boolean isOfDecision = why instanceof ConflictException || why instanceof LogGoneException
-                || why instanceof DeniedException
-                || (why instanceof RefusedException refused && refused.reason() != RefusedException.Reason.UNAVAILABLE
-                        && refused.reason() != RefusedException.Reason.CLOSED);
-        return isOfDecision ? machine.onUnwritten() : new UpdateMachine.End();
+        // Any other refusal may follow from what the function has made of a stale history.
+        boolean isOfCluster = why instanceof UnknownOutcomeException || (why instanceof RefusedException refused
+                && (refused.reason() == RefusedException.Reason.UNAVAILABLE
+                        || refused.reason() == RefusedException.Reason.CLOSED));
+        return isOfCluster ? new UpdateMachine.End() : machine.onUnwritten();
     }
 }

@@ -9,7 +9,7 @@ import io.synod.cli.shared.Progress;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.LogPages;
-import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
@@ -135,7 +135,7 @@ public final class ExportCommand implements Callable<Integer> {
         span.last = pages.read(LogId.UNKNOWN, "latest", span).next().instance() - 1;
         LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES),
                 (instance, written) -> bar.show("exporting", written, span.shareAt(instance)));
-        ReadEnd end = begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
+        ReadResult end = begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
         lines.finish();
         List<String> summary = new ArrayList<>();
         summary.add("exported " + ProgressBar.count(lines.written()) + "; '--from " + end.next()

@@ -35,16 +35,25 @@ public interface Endpoint {
     @SuppressWarnings("ArrayRecordComponent") // nobody else has the array
     record Reply(int status, UnaryOperator<String> headers, byte[] body) {}
 
+    /** A request that was sent. One thread at a time waits for its answer, and any thread may close it. */
+    interface Pending extends AutoCloseable {
+
+        /** Waits once, for at most so many nanoseconds. Returns true if {@link #answer} will not wait. */
+        boolean await(long nanos) throws InterruptedException;
+
+        /** @param wait the longest wait for more of the answer */
+        ServiceCalls.Answer answer(Duration wait) throws IOException;
+
+        /** Gives the request up, unless a thread is in {@link #answer}. */
+        @Override
+        void close();
+    }
+
     /** As {@link ServiceCalls#call}. */
     ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException;
 
-    /**
-     * Makes a GET if a lasting connection is open and has been answering in time. Unlike {@link #call}, it never waits
-     * for a connection, and an interrupt ends it.
-     *
-     * @return null if nothing was sent
-     */
-    default ServiceCalls.@Nullable Answer callIfConnected(String path, Duration wait) throws IOException {
+    /** Sends a GET without waiting, if a lasting connection to a sound service is open. Returns null otherwise. */
+    default @Nullable Pending begin(String path) {
         return null;
     }
 

@@ -89,10 +89,10 @@ public final class HedgedCalls {
         }
     }
 
-    /** Returns how long {@link #first} waits for one node before it calls the next, in nanoseconds. */
-    public long waitNanos() {
+    /** Returns whether a node still owes the answer to a call that was not waited for. */
+    public boolean isLate(Object node) {
         synchronized (hedging) {
-            return hedging.waitNanos();
+            return hedging.isLate(node);
         }
     }
 

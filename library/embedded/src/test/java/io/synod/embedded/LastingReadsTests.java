@@ -10,11 +10,13 @@ import io.synod.Synod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +52,10 @@ class LastingReadsTests {
                     readSideBySide(log, 1);
                     assertThat(balancer.connections()).isPositive().isEqualTo(before);
                 });
+
+                List<String> pages = Stream.of("x", "y", "z").map(letter -> letter.repeat(700_000)).toList();
+                pages.forEach(value -> writer.append(Append.of(value).to("large")).join());
+                assertThat(log.streamNamed("large").read().values()).isEqualTo(pages);
 
                 writer.append(Append.of("two").to("a")).join();
                 balancer.dropAnswers();

@@ -11,6 +11,7 @@ import io.synod.ConflictException;
 import io.synod.History;
 import io.synod.Log;
 import io.synod.LogGoneException;
+import io.synod.Position;
 import io.synod.Synod;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
@@ -134,6 +135,21 @@ class UpdateTests {
                 return Append.of(history.hasErased() + " " + history.values());
             });
             assertThat(log.streamNamed("user").read().values()).containsExactly("rival", "true [rival]");
+        }
+    }
+
+    @Test
+    void t17AnEarlierErasureMakesNoFunctionRunTwice() {
+        try (Synod synod = open()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            Position from = log.append(Append.of("secret").to("user")).join();
+            var _ = log.erase("user");
+            AtomicInteger decisions = new AtomicInteger();
+            var _ = log.streamNamed("seat").update(from, _ -> {
+                decisions.incrementAndGet();
+                return Append.empty();
+            });
+            assertThat(decisions).hasValue(1);
         }
     }
 

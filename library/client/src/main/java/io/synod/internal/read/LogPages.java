@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.cluster.http.Endpoint;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.CalledLearner;
 import io.synod.internal.read.learner.Disconnection;
@@ -14,18 +15,20 @@ import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a finite part of the log, page by page, from whichever learner has it. Thread-safe. */
 public final class LogPages {
 
+    /** The calling thread itself waits so long for a page, before other learners may have to be asked too. */
+    private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int HEAD_BYTES = LogPosition.BYTES + 3 * Long.BYTES;
 
     private record Page(LearnerCalls learner, LogPosition next, long first, long last, LogId log, PageLosses losses,
@@ -50,7 +53,7 @@ public final class LogPages {
      *
      * @throws Failure if no learner gives that
      */
-    public ReadEnd read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
+    public ReadResult read(LogId log, String from, LogFeed.Consumer consumer) throws InterruptedException {
         return read(log, from, false, null, consumer);
     }
 
@@ -59,7 +62,7 @@ public final class LogPages {
      *
      * @throws Failure.LogGone if no such learner answers, and another learner does
      */
-    public ReadEnd readWhole(LogFeed.Consumer consumer) throws InterruptedException {
+    public ReadResult readWhole(LogFeed.Consumer consumer) throws InterruptedException {
         return read(LogId.UNKNOWN, "earliest", true, null, consumer);
     }
 
@@ -70,21 +73,35 @@ public final class LogPages {
      * @param seen how far the read must at least come; null to read up to the present
      * @throws Failure if no learner gives that
      */
-    public ReadEnd read(LogId log, String from, boolean needsWhole, @Nullable LogEnd seen, LogFeed.Consumer consumer)
+    public ReadResult read(LogId log, String from, boolean needsWhole, @Nullable LogEnd seen, LogFeed.Consumer consumer)
             throws InterruptedException {
         Page page = page(null, query(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
+        return readOn(page, from, false, consumer);
+    }
+
+    /** Does the same from where an earlier read has ended, and also says whether an erasure has come in between. */
+    public ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, LogFeed.Consumer consumer)
+            throws InterruptedException {
+        String from = earlier.next().toString();
+        Page page = page(null, query(earlier.log(), from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
+        return readOn(page, from, page.losses.mayPassErasure(), consumer);
+    }
+
+    private ReadResult readOn(Page first, String from, boolean followsErasure, LogFeed.Consumer consumer)
+            throws InterruptedException {
+        Page page = first;
         boolean isComplete = !from.equals("earliest") || !page.losses.mayHaveDropped();
         boolean hasOmittedErased = false;
-        boolean mayPassErasure = false;
+        boolean mayPassErasure = followsErasure;
         LogEnd end = new LogEnd(page.log, page.last);
         while (true) {
             give(page, consumer);
             hasOmittedErased |= page.losses.hasOmittedErased();
-            mayPassErasure |= page.losses.mayPassErasure();
+            mayPassErasure |= page.losses.mayMeetErasure();
             if (page.next.instance() > end.instance()) {
                 boolean hasMoved = from.equals("earliest") || !page.next.equals(LogPosition.parse(from));
                 long served = hasMoved ? page.next.instance() : page.last + 1;
-                return new ReadEnd(page.log, page.next, served, isComplete, hasOmittedErased, mayPassErasure);
+                return new ReadResult(page.log, page.next, served, isComplete, hasOmittedErased, mayPassErasure);
             }
             // The first page has said where the read ends, so the other pages need no read index.
             page = page(page.learner, query(page.log, page.next.toString(), end), Demand.ERASURES);
@@ -98,7 +115,7 @@ public final class LogPages {
      * @param wanted tells how many more values the consumer wants; it may pass over some
      * @throws Failure if no learner answers
      */
-    public ReadEnd readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
+    public ReadResult readBackwards(LongSupplier wanted, LogFeed.Consumer consumer) throws InterruptedException {
         LogId log = LogId.UNKNOWN;
         String before = "latest";
         LearnerCalls learner = null;
@@ -111,7 +128,7 @@ public final class LogPages {
             give(page, consumer);
             long left = wanted.getAsLong();
             if (left <= 0 || !new LogPosition(page.first, 0).isBefore(page.next)) {
-                return new ReadEnd(page.log, page.next, page.last + 1, left <= 0 || !page.losses.mayHaveDropped(),
+                return new ReadResult(page.log, page.next, page.last + 1, left <= 0 || !page.losses.mayHaveDropped(),
                         false, true);
             }
             learner = page.learner;
@@ -164,25 +181,34 @@ public final class LogPages {
         List<LearnerCalls> all = learners.beginningWith(first);
         int tried = all.size() == 1 ? 0 : first == null ? all.size() : 1;
         for (int i = 0; i < tried && all.get(i) instanceof CalledLearner learner; i++) {
-            try {
-                byte[] bytes = learner.pageIfConnected(query, Duration.ofNanos(learners.reads().waitNanos()));
-                if (bytes != null) {
-                    return parse(bytes, learner, query, demand);
-                }
-            } catch (IOException e) {
-                // This learner is asked again last, and its failure is reported if no other learner answers.
-                Collections.rotate(all, -i - 1);
-                break;
+            Endpoint.Pending pending = learners.reads().isLate(learner) ? null : learner.beginPage(query);
+            if (pending != null) {
+                Collections.rotate(all, -i);
+                return finish(pending, learner, all, query, demand);
             }
         }
-        return pageAtAny(all, query, demand);
+        return firstOf(all, learner -> parse(learner.page(query), learner, query, demand));
     }
 
-    private Page pageAtAny(List<LearnerCalls> all, Map<String, String> query, Demand demand)
+    private Page finish(Endpoint.Pending pending, CalledLearner asked, List<LearnerCalls> all,
+            Map<String, String> query, Demand demand) throws InterruptedException {
+        try (pending) {
+            if (pending.await(QUICK_NANOS_MAX)) {
+                try {
+                    return parse(asked.page(pending), asked, query, demand);
+                } catch (IOException ignored) {
+                    // The same failure comes again below, where it is reported if no other learner answers.
+                }
+            }
+            return firstOf(all, learner -> parse(learner.equals(asked) ? asked.page(pending) : learner.page(query),
+                    learner, query, demand));
+        }
+    }
+
+    private Page firstOf(List<LearnerCalls> all, HedgedCalls.Call<LearnerCalls, Page> call)
             throws InterruptedException {
         Failure failure = null;
-        for (HedgedCalls.Outcome<LearnerCalls, Page> outcome : learners.reads().<LearnerCalls, Page>first(all,
-                learner -> parse(learner.page(query), learner, query, demand))) {
+        for (HedgedCalls.Outcome<LearnerCalls, Page> outcome : learners.reads().first(all, call)) {
             if (outcome instanceof HedgedCalls.Answered(var unused, Page page)) {
                 return page;
             }
@@ -219,7 +245,7 @@ public final class LogPages {
         if (losses == null) {
             // A learner of 0.4.0 or earlier knows only what the log as a whole has lost.
             losses = new PageLosses(first > 1,
-                    demand != Demand.NOTHING && query.containsKey("stream") && hasErasure(learner), true);
+                    demand != Demand.NOTHING && query.containsKey("stream") && hasErasure(learner), true, true);
         }
         if (demand == Demand.WHOLE && losses.mayHaveDropped()) {
             throw new LearnerCalls.NotOpenedException(new Disconnection(HttpURLConnection.HTTP_GONE, learner

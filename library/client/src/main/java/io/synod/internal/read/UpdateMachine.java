@@ -20,7 +20,7 @@ public final class UpdateMachine<E> {
     private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** All that has been read of the streams. Immutable. */
-    public record Known<E>(List<E> entries, ReadEnd end) {}
+    public record Known<E>(List<E> entries, ReadResult end) {}
 
     /** What the caller does next. */
     public sealed interface Step {}
@@ -31,7 +31,7 @@ public final class UpdateMachine<E> {
      * @param after the read that is continued; null to read from the update's own beginning
      * @param pauseNanosMax the caller first waits for a random time below this one
      */
-    public record Read(@Nullable ReadEnd after, boolean isLinearizable, long pauseNanosMax) implements Step {}
+    public record Read(@Nullable ReadResult after, boolean isLinearizable, long pauseNanosMax) implements Step {}
 
     /** The caller runs the function on {@link #known}, and appends the result on the condition of that history. */
     public record Decide() implements Step {}
@@ -78,7 +78,7 @@ public final class UpdateMachine<E> {
     }
 
     /** Takes what the last {@link Read} has found. */
-    public Step onRead(List<E> entries, ReadEnd end) {
+    public Step onRead(List<E> entries, ReadResult end) {
         Known<E> before = known;
         if (before != null && (end.mayPassErasure() || !end.log().equals(before.end.log()))) {
             return readAnew();
@@ -94,10 +94,10 @@ public final class UpdateMachine<E> {
         return !entries.isEmpty();
     }
 
-    private Known<E> joined(Known<E> before, List<E> entries, ReadEnd end) {
+    private Known<E> joined(Known<E> before, List<E> entries, ReadResult end) {
         List<E> all = new ArrayList<>(before.entries);
         all.addAll(entries);
-        return new Known<>(all, new ReadEnd(end.log(), end.next(), end.served(), before.end.isComplete(),
+        return new Known<>(all, new ReadResult(end.log(), end.next(), end.served(), before.end.isComplete(),
                 before.end.hasOmittedErased() || end.hasOmittedErased(), false));
     }
 
@@ -118,7 +118,8 @@ public final class UpdateMachine<E> {
 
     /** Says that another writer has changed the streams. */
     public Step onConflict(long nowNanos) {
-        return retry(false, nowNanos);
+        // A learner that lags could otherwise give one stale history after the other.
+        return retry(pauseNanos > 0, nowNanos);
     }
 
     /** Says that the history's position is gone, after a restore or because retention has passed it meanwhile. */

@@ -1,5 +1,6 @@
 package io.synod.internal.remote;
 
+import io.synod.cluster.http.Endpoint;
 import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.http.ServiceCalls;
@@ -13,10 +14,7 @@ import io.synod.protocol.stream.StreamListing;
 import io.synod.runtime.thread.Threads;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -26,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.synod.cluster.http.Endpoint;
 
 /**
  * One learner of a library on UDP. While the library reads streams often, those reads share a {@link Line}, which is
@@ -37,8 +34,8 @@ public final class LineEndpoint implements Endpoint {
 
     private static final System.Logger LOG = System.getLogger(LineEndpoint.class.getName());
     private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-    /** For this time after a failure no line is opened, and a line that was slow is not counted on. */
-    private static final long DISTRUST_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** For this time after a line has ended or was refused, no line is opened. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int HANDSHAKE_MILLIS_MAX = 5_000;
     /** These calls are frequent, and change nothing, so they may be made again by HTTP. */
     private static final List<String> CARRIED = Stream
@@ -72,7 +69,7 @@ public final class LineEndpoint implements Endpoint {
     private final HttpEndpoint http;
     private volatile @Nullable Line line;
     private volatile long usedNanos = System.nanoTime() - IDLE_NANOS_MAX;
-    private volatile long failedNanos = System.nanoTime() - DISTRUST_NANOS;
+    private volatile long failedNanos = System.nanoTime() - PAUSE_NANOS;
     /** Opens and reads the line. This object's monitor guards the field. */
     private @Nullable Thread reader;
 
@@ -84,14 +81,13 @@ public final class LineEndpoint implements Endpoint {
     @Override
     public ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException {
         Line open = json == null ? lineFor(path) : null;
-        ServiceCalls.Answer answer = open == null ? null : get(open, path, wait);
-        return answer == null ? http.call(path, json, wait) : answer;
+        return open == null ? http.call(path, json, wait) : new LineRequest(open, http, path).answer(wait);
     }
 
     @Override
-    public ServiceCalls.@Nullable Answer callIfConnected(String path, Duration wait) throws IOException {
+    public @Nullable Pending begin(String path) {
         Line open = line;
-        if (open == null || !open.learner().trouble().isEmpty() || isDistrusted()) {
+        if (open == null || !open.learner().trouble().isEmpty()) {
             // The reads may now be served by another learner's line, and must find their way back to this one.
             if (System.nanoTime() - usedNanos < IDLE_NANOS_MAX) {
                 var unused = lineFor(path);
@@ -99,48 +95,24 @@ public final class LineEndpoint implements Endpoint {
             return null;
         }
         usedNanos = System.nanoTime();
-        return get(open, path, wait);
+        return new LineRequest(open, http, path);
     }
 
     @Override
     public Reply send(String method, String path, Map<String, String> headers, Body body, Duration wait)
             throws IOException, InterruptedException {
         Line open = lineFor(path);
-        Reply reply = open == null ? null
-                : exchange(open, new CallHead(method + " " + path, body.bytes(), headers), body, wait);
-        return reply == null ? http.send(method, path, headers, body, wait) : reply;
-    }
-
-    private ServiceCalls.@Nullable Answer get(Line open, String path, Duration wait) throws IOException {
-        try {
-            Reply reply = exchange(open, new CallHead("GET " + path, 0, Map.of()), Body.NONE, wait);
-            return reply == null ? null : new ServiceCalls.Answer(reply.status(), reply.body());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for an answer");
-        }
-    }
-
-    /** Returns null if the line does not serve the call, and HTTP may. */
-    private @Nullable Reply exchange(Line open, CallHead head, Body body, Duration wait)
-            throws IOException, InterruptedException {
-        try (ChannelEndpoint.Begun begun = ChannelEndpoint.begin(open, head, body, wait.toNanos())) {
-            if (begun.status() == HttpURLConnection.HTTP_UNAUTHORIZED
-                    || begun.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-                // The file may have another token by now than the line has shown.
-                return null;
+        if (open != null) {
+            CallHead head = new CallHead(method + " " + path, body.bytes(), headers);
+            try (ChannelEndpoint.Begun begun = ChannelEndpoint.begin(open, head, body, wait.toNanos())) {
+                if (!LineRequest.refusesToken(begun.status())) {
+                    return begun.read(null);
+                }
+            } catch (ChannelEndedException ignored) {
+                // HTTP may still get an answer, and otherwise says why there is none.
             }
-            return begun.read(null);
-        } catch (ChannelEndedException e) {
-            return null;
-        } catch (SocketTimeoutException e) {
-            failedNanos = System.nanoTime();
-            throw e;
         }
-    }
-
-    private boolean isDistrusted() {
-        return System.nanoTime() - failedNanos < DISTRUST_NANOS;
+        return http.send(method, path, headers, body, wait);
     }
 
     /** Returns the line if it is open and carries a call. A call that follows another soon has the line opened. */
@@ -151,7 +123,7 @@ public final class LineEndpoint implements Endpoint {
         Line open = line;
         boolean isFrequent = System.nanoTime() - usedNanos < IDLE_NANOS_MAX;
         usedNanos = System.nanoTime();
-        if (open == null && isFrequent && !isDistrusted()) {
+        if (open == null && isFrequent && System.nanoTime() - failedNanos >= PAUSE_NANOS) {
             connect();
         }
         return open;
@@ -167,7 +139,8 @@ public final class LineEndpoint implements Endpoint {
     private void read() {
         try {
             WebSocketHandshake.Request request = new WebSocketHandshake.Request(Multiplexer.PATH,
-                    List.of(Multiplexer.PROTOCOL), http.calls().authorization(), HANDSHAKE_MILLIS_MAX);
+                    List.of(Multiplexer.PROTOCOL, Multiplexer.OPTIONAL), http.calls().authorization(),
+                    HANDSHAKE_MILLIS_MAX);
             Disconnection end = new Line(
                     WebSocketHandshake.open(WebSocketHandshake.Dialer.TCP, http.calls(), http.address(), request),
                     http.address(), new SecureRandom(), this::onHeartbeat).read();

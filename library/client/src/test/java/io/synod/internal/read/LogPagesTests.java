@@ -44,9 +44,9 @@ class LogPagesTests {
 
     @Test
     void t10WhatTheLogHasLostCountsForEachStream() throws Exception {
-        ReadEnd cut = pagesAt(former(5, 0)).read(LOG, "earliest", consumer);
+        ReadResult cut = pagesAt(former(5, 0)).read(LOG, "earliest", consumer);
         assertThat(List.of(cut.isComplete(), cut.hasOmittedErased())).containsExactly(false, false);
-        ReadEnd erased = pagesAt(former(1, 8)).read(LOG, "earliest", consumer);
+        ReadResult erased = pagesAt(former(1, 8)).read(LOG, "earliest", consumer);
         assertThat(List.of(erased.isComplete(), erased.hasOmittedErased())).containsExactly(true, true);
     }
 

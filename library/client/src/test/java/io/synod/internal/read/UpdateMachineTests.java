@@ -19,11 +19,11 @@ class UpdateMachineTests {
 
     private final UpdateMachine<String> machine = new UpdateMachine<>(null, 0);
 
-    private static ReadEnd at(long log, long instance, boolean mayPassErasure) {
-        return new ReadEnd(new LogId(log), LogPosition.atStartOf(instance), instance, true, false, mayPassErasure);
+    private static ReadResult at(long log, long instance, boolean mayPassErasure) {
+        return new ReadResult(new LogId(log), LogPosition.atStartOf(instance), instance, true, false, mayPassErasure);
     }
 
-    private static ReadEnd at(long instance) {
+    private static ReadResult at(long instance) {
         return at(1, instance, false);
     }
 
@@ -56,13 +56,13 @@ class UpdateMachineTests {
         assertThat(machine.onConflict(0)).isEqualTo(new Read(at(5), false, 0));
         var _ = machine.onRead(List.of("b"), at(9));
         assertThat(new UpdateMachine<>(machine.known(), 0).begin()).isEqualTo(new Read(at(9), false, 0));
-        assertThat(((Read) machine.onConflict(0)).pauseNanosMax()).isPositive();
+        assertThat(machine.onConflict(0)).isEqualTo(new Read(at(9), true, 2_000_000));
         assertThat(machine.onConflict(TimeUnit.SECONDS.toNanos(31))).isEqualTo(new End());
     }
 
     @Test
     void t17AnErasureOrAnotherLogEndsAHistory() {
-        for (ReadEnd end : List.of(at(1, 9, true), at(2, 9, false))) {
+        for (ReadResult end : List.of(at(1, 9, true), at(2, 9, false))) {
             var _ = machine.onConflict(0);
             assertThat(machine.onRead(List.of("b"), end)).isEqualTo(ANEW);
             assertThat(machine.onRead(List.of("c"), at(9))).isEqualTo(new Decide());

@@ -41,7 +41,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final Semaphore sessions = new Semaphore(SESSIONS_MAX);
     private final AtomicReference<@Nullable Closing> closing = new AtomicReference<>();
     private final CountDownLatch gone = new CountDownLatch(1);
-    private volatile @Nullable Thread writer;
+    private volatile @Nullable Thread sender;
     private volatile long heardNanos = System.nanoTime();
 
 
@@ -49,7 +49,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         this.all = all;
         this.handshake = handshake;
         this.socket = socket;
-        this.calls = new CallQueue(all.threads(), all::askReadIndex, this::answer);
+        this.calls = new CallQueue(all.threads(), all::askReadIndex, this::answer, this::fail);
     }
 
     /** Takes a binary message of the WebSocket. One thread at a time calls this method, which does not wait. */
@@ -80,7 +80,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
 
     /** Interrupts a send that still waits although its socket is closed. */
     public void interrupt() {
-        Thread sending = writer;
+        Thread sending = sender;
         if (sending != null) {
             sending.interrupt();
         }
@@ -93,17 +93,24 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
 
     /** Sends until the connection ends, and then closes the WebSocket. */
     void write() {
-        writer = Thread.currentThread();
         try {
-            channels.write(socket::sendBinary);
+            channels.write(this::send);
         } catch (IOException | IllegalStateException | InterruptedException e) {
             log.debug("The application at {} is gone: {}", handshake, e.toString());
         } finally {
-            writer = null;
             end(SubscriptionEnd.Kind.FAILED);
             calls.expireAll();
             close(Objects.requireNonNull(closing.get()));
             gone.countDown();
+        }
+    }
+
+    private void send(ByteBuffer message) throws IOException {
+        sender = Thread.currentThread();
+        try {
+            socket.sendBinary(message);
+        } finally {
+            sender = null;
         }
     }
 
@@ -188,9 +195,13 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
             channel.close(e instanceof ProtocolException ? MALFORMED : SubscriptionEnd.Kind.FAILED.code(),
                     StreamCalls.why(e));
         } catch (RuntimeException | Error e) {
-            // The channel's place may be lost, so the application gets a new connection.
-            log.error("The connection of the application at {} ends because of an internal error", handshake, e);
-            end(SubscriptionEnd.Kind.FAILED);
+            fail(e);
         }
+    }
+
+    /** A channel's place may be lost, so the application gets a new connection. */
+    private void fail(Throwable why) {
+        log.error("The connection of the application at {} ends because of an internal error", handshake, why);
+        end(SubscriptionEnd.Kind.FAILED);
     }
 }

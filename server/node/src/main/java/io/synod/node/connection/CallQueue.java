@@ -36,17 +36,24 @@ final class CallQueue {
     private final Executor threads;
     private final Supplier<CompletableFuture<ReadIndex>> readIndexes;
     private final Consumer<Turn> server;
+    private final Consumer<Throwable> onFailure;
     private final Semaphore places = new Semaphore(OPEN_MAX);
     /** The calls of the message that is being received. Only the receiving thread uses the list. */
     private final List<Channel> arrived = new ArrayList<>();
     /** The read indexes that calls wait for, and since when. */
     private final Map<CompletableFuture<ReadIndex>, Long> asked = new ConcurrentHashMap<>();
-    /** This object's monitor guards these two fields. */
+    /** This object's monitor guards these three fields. */
     private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
     private int running;
+    private boolean isStarting;
 
-    /** @param server answers a call, and throws nothing */
-    CallQueue(Executor threads, Supplier<CompletableFuture<ReadIndex>> readIndexes, Consumer<Turn> server) {
+    /**
+     * @param server answers a call, and throws nothing
+     * @param onFailure is told if no thread can be started, and must end the connection
+     */
+    CallQueue(Executor threads, Supplier<CompletableFuture<ReadIndex>> readIndexes, Consumer<Turn> server,
+            Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         this.threads = threads;
         this.readIndexes = readIndexes;
         this.server = server;
@@ -94,18 +101,38 @@ final class CallQueue {
 
     private void run(Turn turn) {
         synchronized (this) {
-            if (running == RUNNING_MAX) {
-                waiting.add(turn);
+            waiting.add(turn);
+        }
+        startThread();
+    }
+
+    /** Each thread starts the next, so the node's loop starts only one for all the reads of a read index. */
+    private void startThread() {
+        Turn first;
+        synchronized (this) {
+            if (isStarting || running == RUNNING_MAX || waiting.isEmpty()) {
                 return;
             }
+            isStarting = true;
             running++;
+            first = waiting.remove();
         }
-        threads.execute(() -> {
-            for (Turn next = turn; next != null; next = next()) {
-                server.accept(next);
-                places.release();
-            }
-        });
+        try {
+            threads.execute(() -> work(first));
+        } catch (RuntimeException | OutOfMemoryError e) {
+            onFailure.accept(e);
+        }
+    }
+
+    private void work(Turn first) {
+        synchronized (this) {
+            isStarting = false;
+        }
+        startThread();
+        for (Turn next = first; next != null; next = next()) {
+            server.accept(next);
+            places.release();
+        }
     }
 
     private synchronized @Nullable Turn next() {

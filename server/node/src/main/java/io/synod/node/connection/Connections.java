@@ -73,16 +73,19 @@ public final class Connections implements AutoCloseable {
      */
     public Handshake admit(Request request) {
         Exchange exchange = request.exchange();
-        if (exchange.requestHeaders("Sec-WebSocket-Protocol").stream().flatMap(line -> Stream.of(line.split(",")))
-                .noneMatch(protocol -> protocol.strip().equals(Multiplexer.PROTOCOL))) {
+        List<String> offered = exchange.requestHeaders("Sec-WebSocket-Protocol").stream()
+                .flatMap(line -> Stream.of(line.split(","))).map(String::strip).toList();
+        if (!offered.contains(Multiplexer.PROTOCOL)) {
             throw ProblemException.badRequest("this WebSocket needs the subprotocol " + Multiplexer.PROTOCOL);
         }
         if (isClosed) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this node is stopping");
         }
-        if (open.size() >= CONNECTIONS_MAX) {
+        // Libraries on UDP must leave places to the applications that have no other way.
+        int places = offered.contains(Multiplexer.OPTIONAL) ? CONNECTIONS_MAX / 2 : CONNECTIONS_MAX;
+        if (open.size() >= places) {
             throw ProblemException.unavailable(ProblemType.OVERLOADED,
-                    CONNECTIONS_MAX + " applications are connected to this learner, and no more are taken");
+                    places + " applications are connected to this learner, and no more are taken");
         }
         return new Handshake(request.caller(), exchange.requestHeader("Authorization"), exchange.source(),
                 exchange.host());

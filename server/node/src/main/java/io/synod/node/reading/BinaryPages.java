@@ -50,7 +50,7 @@ public final class BinaryPages {
         if (!hasReadIndex || log.last() == 0) {
             checks.awaitPresent();
         }
-        return read(given);
+        return read(given, Long.MAX_VALUE);
     }
 
     /**
@@ -66,7 +66,7 @@ public final class BinaryPages {
                 || !log.logId().toString().equals(given.text("seenIn")) || !log.await(seen, LAG_NANOS_MAX)) {
             checks.awaitPresent();
         }
-        return read(given);
+        return read(given, seen);
     }
 
     /**
@@ -79,7 +79,7 @@ public final class BinaryPages {
         return log.erasures().hasAnyFrom(from == null ? last + 1 : Math.min(from.instance(), last + 1));
     }
 
-    private byte[] read(ReadParameters given) {
+    private byte[] read(ReadParameters given, long seen) {
         boolean backwards = given.isNewestFirst();
         ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
         ReadProblems.requireSameLog(log, given.log(), start.position());
@@ -95,7 +95,8 @@ public final class BinaryPages {
             long first = log.first();
             frame.put(0, new PageLosses(log.origins().mayBeginBefore(start.streams(), first),
                     start.selection().hasOmittedErased(),
-                    mayPassErasure(log, start.earliest() ? null : start.position(), last)).toByte());
+                    mayPassErasure(log, start.earliest() ? null : start.position(), last),
+                    log.erasures().hasAnyFrom(Math.min(seen, last) + 1)).toByte());
             return ByteBuffer.allocate(HEAD_BYTES + frame.remaining()).putLong(next.instance()).putInt(next.index())
                     .putLong(first).putLong(last)
                     .putLong(log.logId().value()).put(frame).array();

@@ -24,7 +24,7 @@ class CallQueueTests implements Multiplexer.End {
     private final CallQueue calls = new CallQueue(Runnable::run, () -> {
         asked.add(new CompletableFuture<>());
         return asked.getLast();
-    }, turn -> served.add(turn.hasReadIndex()));
+    }, turn -> served.add(turn.hasReadIndex()), _ -> {});
     private final Multiplexer connection = new Multiplexer(this);
     private long channels;
 

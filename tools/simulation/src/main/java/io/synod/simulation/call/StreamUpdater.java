@@ -1,6 +1,6 @@
 package io.synod.simulation.call;
 
-import io.synod.internal.read.ReadEnd;
+import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.UpdateMachine;
 import io.synod.model.History;
 import io.synod.model.Read;
@@ -98,7 +98,7 @@ public final class StreamUpdater implements Application {
                 case UpdateMachine.Decide _ -> decide(Objects.requireNonNull(machine.known()));
                 case UpdateMachine.End _ -> {
                     if (declined != null) {
-                        ReadEnd end = Objects.requireNonNull(machine.known()).end();
+                        ReadResult end = Objects.requireNonNull(machine.known()).end();
                         record(declined, end, end.next());
                     }
                     updateLater(machine.known());
@@ -108,13 +108,13 @@ public final class StreamUpdater implements Application {
 
         private void read(UpdateMachine.Read read) {
             List<Integer> learners = host.learners();
-            ReadEnd after = read.after();
+            ReadResult after = read.after();
             reads.read(host, learners.get(random.between(0, learners.size() - 1)), Selection.of(stream),
                     after == null ? null : new Position(after.log(), after.next()), read.isLinearizable(), answer -> {
                         if (answer instanceof Answer.Ok<Reads.Page>(Reads.Page page) && page.log().isKnown()) {
                             first = after == null ? page.from() : first;
                             host.calls().onRead(page.log(), page.delivered() + 1);
-                            take(machine.onRead(page.entries(), new ReadEnd(page.log(), page.next(),
+                            take(machine.onRead(page.entries(), new ReadResult(page.log(), page.next(),
                                     page.delivered() + 1, false, page.hasOmittedErased(), page.mayPassErasure())));
                         } else if (answer instanceof Answer.Failed<Reads.Page>(Refusal.Reason reason, _)
                                 && (reason == Refusal.Reason.GONE || reason == Refusal.Reason.OTHER_LOG)) {
@@ -155,7 +155,7 @@ public final class StreamUpdater implements Application {
             }
         }
 
-        private void record(List<Reads.Entry> entries, ReadEnd end, LogPosition reached) {
+        private void record(List<Reads.Entry> entries, ReadResult end, LogPosition reached) {
             claim.from(end.log().toString(), Position.inHistory(first));
             if (!end.mayPassErasure()) {
                 claim.servedAfter(end.served() - 1);

@@ -19,8 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A learner in another process, as far as it gets the same calls by HTTP and within a connection. */
@@ -30,9 +30,12 @@ public abstract class CalledLearner implements LearnerCalls {
     private static final String ERASURES = "/api/erasures";
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     protected static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final long FORMER_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
 
     final Endpoint endpoint;
+    /** Until this time the learner counts as one of 0.4.0, which has only linearizable pages. */
+    private volatile long formerUntilNanos = System.nanoTime();
 
     protected CalledLearner(Endpoint endpoint) {
         this.endpoint = endpoint;
@@ -40,20 +43,27 @@ public abstract class CalledLearner implements LearnerCalls {
 
     @Override
     public byte[] page(Map<String, String> query) throws IOException {
-        ServiceCalls.Answer answer = endpoint.call(pathOfPage(query), null, ANSWER_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND && query.containsKey(SEEN)) {
-            // A learner of 0.4.0 has only linearizable pages.
-            Map<String, String> linearizable = new LinkedHashMap<>(query);
-            linearizable.keySet().removeAll(Set.of(SEEN, SEEN_IN));
-            return page(linearizable);
+        if (query.containsKey(SEEN) && System.nanoTime() - formerUntilNanos >= 0) {
+            ServiceCalls.Answer answer = endpoint.call(pathOfPage(query), null, ANSWER_MAX);
+            if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                return bodyOf(answer);
+            }
+            formerUntilNanos = System.nanoTime() + FORMER_NANOS;
         }
-        return bodyOf(answer);
+        Map<String, String> linearizable = new LinkedHashMap<>(query);
+        linearizable.remove(SEEN);
+        linearizable.remove(SEEN_IN);
+        return get(PagePaths.LINEARIZABLE, linearizable);
     }
 
-    /** Asks for a {@link #page} as {@link Endpoint#callIfConnected} does; returns null if nothing was sent. */
-    public byte @Nullable [] pageIfConnected(Map<String, String> query, Duration wait) throws IOException {
-        ServiceCalls.Answer answer = endpoint.callIfConnected(pathOfPage(query), wait);
-        return answer == null ? null : bodyOf(answer);
+    /** Waits for the page that {@link #beginPage} has asked for. */
+    public byte[] page(Endpoint.Pending begun) throws IOException {
+        return bodyOf(begun.answer(ANSWER_MAX));
+    }
+
+    /** Asks for a page as {@link Endpoint#begin} does. */
+    public Endpoint.@Nullable Pending beginPage(Map<String, String> query) {
+        return endpoint.begin(pathOfPage(query));
     }
 
     private static String pathOfPage(Map<String, String> query) {

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,9 +155,11 @@ public final class ReadIndexes {
             isLoopCalled = true;
         }
         var unusedCall = loop.call((now, effects) -> assignQuestion()).whenComplete((question, failure) -> {
-            String why = failure != null ? String.valueOf(failure.getMessage()) : over != null ? over : refused;
+            String why = over != null ? over : refused;
             if (why != null) {
-                fail(why);
+                fail(why, any -> true);
+            } else if (failure != null) {
+                fail(String.valueOf(failure.getMessage()), one -> one.question == Long.MAX_VALUE);
             }
         });
         return waiter.answer;
@@ -192,7 +195,7 @@ public final class ReadIndexes {
     /** Ends read indexes for good. Waiting callers and later callers are told the reason. */
     public void end(String reason) {
         over = reason;
-        fail(reason);
+        fail(reason, any -> true);
     }
 
     /**
@@ -203,15 +206,15 @@ public final class ReadIndexes {
     public void refuse(@Nullable String reason) {
         refused = reason;
         if (reason != null) {
-            fail(reason);
+            fail(reason, any -> true);
         }
     }
 
-    private void fail(String reason) {
+    private void fail(String reason, Predicate<Waiter> which) {
         List<Waiter> failed;
         synchronized (waiting) {
             isLoopCalled = false;
-            failed = List.copyOf(waiting);
+            failed = waiting.stream().filter(which).toList();
         }
         failed.forEach(waiter -> waiter.answer.completeExceptionally(new LoopUnavailableException(reason)));
     }

@@ -11,7 +11,8 @@ import io.synod.protocol.LogPosition;
  * @param isComplete false if the read reached back to the earliest value, and retention may have dropped earlier ones
  *     of the streams
  * @param hasOmittedErased whether a forward read may have left out an erased value of the streams
- * @param mayPassErasure whether values that this read or earlier reads have given may be erased before {@code next}
+ * @param mayPassErasure whether values that this read has given, or the read that it continues, may be erased by an
+ *     erasure before {@code next}
  */
-public record ReadEnd(LogId log, LogPosition next, long served, boolean isComplete, boolean hasOmittedErased,
+public record ReadResult(LogId log, LogPosition next, long served, boolean isComplete, boolean hasOmittedErased,
         boolean mayPassErasure) {}

@@ -1,0 +1,104 @@
+package io.synod.internal.remote;
+
+import io.synod.cluster.http.Endpoint;
+import io.synod.cluster.http.HttpEndpoint;
+import io.synod.cluster.http.ServiceCalls;
+import io.synod.connection.CallHead;
+import io.synod.connection.Channel;
+import io.synod.connection.ChannelEndedException;
+import io.synod.connection.ChannelInput;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A GET on the line of a {@link LineEndpoint}. It is made again by HTTP if the line breaks or its token is refused. */
+final class LineRequest implements Endpoint.Pending {
+
+    private static final String OK = Integer.toString(HttpURLConnection.HTTP_OK);
+
+    private final Channel channel;
+    private final HttpEndpoint http;
+    private final String path;
+    private @Nullable CallHead head;
+    private @Nullable ByteBuffer firstPart;
+    private @Nullable IOException failure;
+    private volatile boolean isAwaited;
+
+    LineRequest(Line line, HttpEndpoint http, String path) {
+        this.channel = line.open(Channel.Kind.CALL, new CallHead("GET " + path, 0, Map.of()).toMessage());
+        this.http = http;
+        this.path = path;
+    }
+
+    /** The token's file may have another token by now than the line has shown. */
+    static boolean refusesToken(int status) {
+        return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+    }
+
+    @Override
+    public boolean await(long nanos) throws InterruptedException {
+        long endNanos = System.nanoTime() + nanos;
+        try {
+            ByteBuffer message = channel.take(nanos);
+            if (message != null) {
+                head = CallHead.read(message);
+                firstPart = channel.take(endNanos - System.nanoTime());
+            }
+        } catch (IOException e) {
+            failure = e;
+        }
+        return wholeBody() != null;
+    }
+
+    private byte @Nullable [] wholeBody() {
+        return head != null && firstPart != null && head.line().equals(OK) && firstPart.limit() == head.bodyBytes()
+                && firstPart.capacity() == head.bodyBytes() ? firstPart.array() : null;
+    }
+
+    @Override
+    public ServiceCalls.Answer answer(Duration wait) throws IOException {
+        isAwaited = true;
+        try {
+            byte[] whole = wholeBody();
+            ServiceCalls.Answer answer = whole == null ? readRest(wait.toNanos())
+                    : new ServiceCalls.Answer(HttpURLConnection.HTTP_OK, whole);
+            channel.closeLazily();
+            if (!refusesToken(answer.status())) {
+                return answer;
+            }
+        } catch (ChannelEndedException ignored) {
+            // HTTP may still get an answer, and otherwise says why there is none.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for an answer");
+        } finally {
+            channel.close(Channel.NORMAL, "");
+        }
+        return http.call(path, null, wait);
+    }
+
+    private ServiceCalls.Answer readRest(long waitNanos) throws IOException, InterruptedException {
+        if (failure != null) {
+            throw failure;
+        }
+        CallHead begun = head == null ? CallHead.take(channel, waitNanos) : head;
+        ByteArrayOutputStream body = new ByteArrayOutputStream(Math.clamp(begun.bodyBytes(), 0, 2 << 20));
+        if (firstPart != null) {
+            body.write(firstPart.array(), firstPart.arrayOffset(), firstPart.limit());
+        }
+        new ChannelInput(channel, begun.bodyBytes() - body.size(), waitNanos).transferTo(body);
+        return new ServiceCalls.Answer(Integer.parseInt(begun.line()), body.toByteArray());
+    }
+
+    @Override
+    public void close() {
+        if (!isAwaited) {
+            channel.close(Channel.NORMAL, "");
+        }
+    }
+}
