@@ -56,7 +56,7 @@ public final class RocksEngine implements AutoCloseable {
     /**
      * The sizes of the engine's blocks and memtables.
      *
-     * @param blockBytes how many bytes of a sorted file are read together. The engine holds some 20 bytes in memory for
+     * @param blockBytes how many bytes of a sorted file are read together. The engine holds a few bytes in memory for
      *     each block
      * @param memtableBytes how many bytes stay in memory before they go to a sorted file, and so about how many bytes a
      *     start has to replay
@@ -76,6 +76,9 @@ public final class RocksEngine implements AutoCloseable {
     private static final Logger logger = Logger.of(RocksEngine.class);
 
     private static final int LOGS_RECYCLED = 2;
+
+    /** The index of a file has a whole key only for one of so many blocks, and differences for the others. */
+    private static final int INDEX_RESTART_INTERVAL = 16;
     /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
     private static final long MANIFEST_BYTES_MAX = 16 << 20;
     private static final long INFO_LOG_BYTES_MAX = 16 << 20;
@@ -120,13 +123,19 @@ public final class RocksEngine implements AutoCloseable {
                 .setMaxBgErrorResumeCount(0)
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2);
+        if (identity.role() == RoleType.LEARNER) {
+            // With a bound, RocksDB opens most files only when they are read. Trims bound an acceptor's files.
+            options.setMaxOpenFiles(FileBudget.ofThisProcess().sortedFiles()).setTableCacheNumshardbits(2)
+                    .setSkipStatsUpdateOnDbOpen(true);
+        }
         if (Activities.areRecorded()) {
             // RocksDB's own threads flush and compact, and only its own log says when.
             options.setInfoLogLevel(InfoLogLevel.INFO_LEVEL).setMaxLogFileSize(INFO_LOG_BYTES_MAX);
         }
-        // Compression is off: clients' bytes seldom gain from it, and commit marks must be found in the files.
+        // Compression is off: it slows reads (decision 43), and commit marks must be found in the files.
         familyOptions = new ColumnFamilyOptions().setCompressionType(CompressionType.NO_COMPRESSION)
-                .setTableFormatConfig(EngineVersion.portableTables().setBlockSize(sizes.blockBytes()))
+                .setTableFormatConfig(EngineVersion.portableTables().setBlockSize(sizes.blockBytes())
+                        .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL))
                 .setWriteBufferSize(sizes.memtableBytes())
                 // An erasure rewrites whole files, so a merge makes none that is larger than a flush would.
                 .setTargetFileSizeBase(sizes.memtableBytes())
@@ -196,6 +205,7 @@ public final class RocksEngine implements AutoCloseable {
         try {
             RocksEngine engine = new RocksEngine(directory, identity, purpose, sizes, List.of(families));
             engine.requireIdentity();
+            engine.requireSortedFiles(directory);
             return engine;
         } catch (RocksDBException e) {
             Path sorted = null;
@@ -232,6 +242,19 @@ public final class RocksEngine implements AutoCloseable {
             throw failed("cannot be handed over", e);
         }
         StoreFiles.write(file, identity.toLines());
+    }
+
+    /** Closes the engine and throws if a sorted file is missing or cut short. RocksDB has not opened them all. */
+    private void requireSortedFiles(Path directory) throws IOException {
+        for (var file : db.getLiveFilesMetaData()) {
+            Path path = directory.resolve(file.fileName().replace("/", ""));
+            // A merge may have deleted the file meanwhile.
+            if (path.toFile().length() != file.size()
+                    && db.getLiveFilesMetaData().stream().anyMatch(live -> live.fileName().equals(file.fileName()))) {
+                close();
+                throw new IOException(path + " is missing, or does not have its " + file.size() + " bytes");
+            }
+        }
     }
 
     /** Closes the engine and throws if its identity record is missing, unreadable or another store's. */

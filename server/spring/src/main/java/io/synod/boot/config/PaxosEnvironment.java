@@ -12,6 +12,7 @@ import io.synod.cluster.property.ValueType;
 import io.synod.node.newlog.NewLogNote;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeDescription;
+import io.synod.storage.FileBudget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
         derived.put("management.endpoint.health.show-details",
                 HttpTokens.inForce(properties) ? "when-authorized" : "always");
         derived.put("server.port", node.role().httpPort(node.id()));
-        derived.put("synod.http-connections-max", OpenFiles.connectionsMax(OpenFiles.limit()));
+        derived.put("synod.http-connections-max", FileBudget.ofThisProcess().connections());
         LoggerLevels.of(properties.get(VERBOSITY))
                 .forEach((logger, level) -> derived.put("logging.level." + logger, level));
         environment.getPropertySources().addLast(new MapPropertySource("paxosDerived", derived));

@@ -6,6 +6,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -182,6 +183,10 @@ public final class StreamIndex implements AutoCloseable {
             } catch (RecordDamagedException e) {
                 opened.addDamaged(instance);
                 continue;
+            } catch (ProblemException e) {
+                // The store cannot open a file for now, which is no reason to make the index again.
+                scheduler.park(REST_NANOS);
+                break;
             }
             if (delivered == null) {
                 break;

@@ -1,12 +1,15 @@
 package io.synod.node.learner.storage;
 
+import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.problem.ProblemException;
 import io.synod.retention.RetainedLog;
+import io.synod.storage.ResourceExhaustedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,7 +140,7 @@ final class StoredRecords {
                 // The instance was cut during the read.
                 return null;
             }
-            throw damaged(instance, e);
+            throw unreadable(instance, e);
         }
     }
 
@@ -171,7 +174,7 @@ final class StoredRecords {
                 // The snapshot was dropped during the read.
                 return null;
             }
-            throw damaged(at, e);
+            throw unreadable(at, e);
         }
     }
 
@@ -206,7 +209,12 @@ final class StoredRecords {
         }
     }
 
-    private RecordDamagedException damaged(long instance, IOException cause) {
+    private RuntimeException unreadable(long instance, IOException cause) {
+        if (cause instanceof ResourceExhaustedException) {
+            // A read may have to open a file. The store is intact if the process has too many open files for that.
+            return ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "instance " + instance + " cannot be read now: " + cause.getMessage());
+        }
         String what = String.valueOf(cause.getMessage());
         StoreDamage before = damage.get();
         StoreDamage now = damage.updateAndGet(

@@ -1,15 +1,16 @@
-package io.synod.boot.config;
+package io.synod.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class OpenFilesTests {
+class FileBudgetTests {
 
     @ParameterizedTest
     @CsvSource({"1024, 512", "8192, 6144", "65536, 8192", "9223372036854775807, 8192"})
     void connectionsLeaveFilesForTheStores(long files, int connections) {
-        assertThat(OpenFiles.connectionsMax(files)).isEqualTo(connections);
+        assertThat(new FileBudget(files).connections()).isEqualTo(connections);
+        assertThat(new FileBudget(files).sortedFiles()).isBetween(1, (int) Math.min(4_096, (files - connections) / 2));
     }
 }

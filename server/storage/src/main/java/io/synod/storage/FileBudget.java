@@ -1,0 +1,41 @@
+package io.synod.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Divides the limit on a process's open files between HTTP connections and the stores, since a store that cannot open a
+ * file for a commit fails for good.
+ */
+public record FileBudget(long limit) {
+
+    private static final Pattern LIMIT = Pattern.compile("Max open files +(\\d{1,18}) ");
+    private static final int CONNECTIONS_MAX = 8_192;
+    private static final int RESERVE = 2_048;
+
+    /** RocksDB holds the index of each open file in memory, so this also bounds that memory. */
+    private static final int SORTED_FILES_MAX = 4_096;
+
+    /** Returns the budget of this process. A system that does not tell its limit is taken to have just enough. */
+    public static FileBudget ofThisProcess() {
+        try {
+            Matcher limit = LIMIT.matcher(Files.readString(Path.of("/proc/self/limits")));
+            return new FileBudget(limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE);
+        } catch (IOException e) {
+            return new FileBudget(CONNECTIONS_MAX + RESERVE);
+        }
+    }
+
+    /** Returns how many HTTP connections a service accepts. */
+    public int connections() {
+        return (int) Math.min(CONNECTIONS_MAX, Math.max(limit / 2, limit - RESERVE));
+    }
+
+    /** Returns how many files a learner's store keeps open. The acceptor, the index and the JVM get as many. */
+    int sortedFiles() {
+        return (int) Math.min(SORTED_FILES_MAX, (limit - connections()) / 2);
+    }
+}
