@@ -22,6 +22,7 @@ import io.synod.benchmarks.storage.ErasureBenchmark;
 import io.synod.benchmarks.storage.RecoverBenchmark;
 import io.synod.benchmarks.storage.ScaleBenchmark;
 import io.synod.benchmarks.storage.SnapshotsBenchmark;
+import io.synod.benchmarks.storage.StoreReadsBenchmark;
 import io.synod.benchmarks.storage.StoreRecoveryBenchmark;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -51,7 +52,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 StreamsBenchmark.class, ErasureBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
-                RecoverBenchmark.class, StoreRecoveryBenchmark.class, SealsBenchmark.class,
+                RecoverBenchmark.class, StoreRecoveryBenchmark.class, StoreReadsBenchmark.class, SealsBenchmark.class,
                 ScaleBenchmark.class, StallsBenchmark.class, IdleBenchmark.class
         })
 public final class BenchmarkCommand {

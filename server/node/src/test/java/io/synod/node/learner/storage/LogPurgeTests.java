@@ -125,6 +125,17 @@ class LogPurgeTests {
         table.requireReadable(loaded.first(), last);
     }
 
+    /** Compression would hide the bytes, and every search of these tests would pass in vain. */
+    @Test
+    void theSearchFindsWholeValuesInSortedFiles() throws Exception {
+        appendFour(LITTLE, _ -> true);
+        appendFour(MUCH, _ -> true);
+        table.settle();
+
+        assertThat(holding(store, SECRET.repeat(4))).filteredOn(file -> file.toString().endsWith(".sst"))
+                .hasSizeGreaterThanOrEqualTo(2);
+    }
+
     @Test
     void theFormerRecordsOfRewrittenInstancesAreInNoFile() throws Exception {
         for (int bytes : new int[] {LITTLE, MUCH, LITTLE}) {
