@@ -26,6 +26,7 @@ class ServiceMutantTests {
 
     private static final int SEEDS_MAX = 300;
     private static final String LOG = DeliveredLog.class.getName();
+    private static final String RECENT = "io.synod.node.learner.index.RecentStreams";
     private static final String ERASER = "io.synod.node.learner.Eraser";
 
     static Stream<Arguments> mutants() {
@@ -38,6 +39,11 @@ class ServiceMutantTests {
                         "WithoutErased.noteOmission", Mix.ERASURES, "passes for whole, .* erasure"),
                 Arguments.of("takes an unchanged stream for final", "io.synod.node.reading.StreamChecks",
                         "StreamChecks.mayChange", Mix.STREAMS, "T13: "),
+                Arguments.of("indexes no recent stream", RECENT, "RecentStreams.addEntry", Mix.STREAMS, "model: "),
+                Arguments.of("trusts an overwritten ring", RECENT, "RecentStreams.forgetBefore", Mix.STREAMS,
+                        "model: "),
+                Arguments.of("skips cached values", "io.synod.node.learner.log.StreamCache", "RecordedValues.replay",
+                        Mix.STREAMS, "model: "),
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),
