@@ -42,7 +42,7 @@ class DepartedReadersTests {
     void aStreamWritesEmptyLinesWhileTheLogGrowsWithoutAValueForIt(String query) throws Exception {
         CompletableFuture<MockHttpServletResponse> begun = new CompletableFuture<>();
         try (Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1)) {
-            ValueReads reads = new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()), () -> 0,
+            ValueReads reads = new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()),
                     subscribers, new PagePermits(1), Duration.ofMillis(200));
             MockMvc mvc = MockService.of(new Binding(ReadApi.VALUES, request -> {
                 begun.complete((MockHttpServletResponse) presentResponse());

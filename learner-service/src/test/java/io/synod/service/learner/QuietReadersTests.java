@@ -61,7 +61,7 @@ class QuietReadersTests {
     private final Subscribers subscribers = new Subscribers(log, watch, 1_000);
     private final MockMvc mvc = MockService
             .of(new Binding(ReadApi.VALUES, new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()),
-                    () -> 0, subscribers, new PagePermits(4), ValueReads.IDLE)));
+                    subscribers, new PagePermits(4), ValueReads.IDLE)));
     /** Counts the values that readers have compared with their filters. */
     private final AtomicInteger examined = new AtomicInteger();
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();

@@ -54,7 +54,7 @@ class ValueReadsTests {
 
     private MockMvc mvc(DeliveredLog of, Subscribers readers) {
         return MockService.of(new Binding(ReadApi.VALUES,
-                new ValueReads(of, _ -> catchUp(), () -> 13, readers, permits, ValueReads.IDLE)));
+                new ValueReads(of, _ -> catchUp(), readers, permits, ValueReads.IDLE)));
     }
 
     /** Stands for a learner that lacks one instance when it is asked for a read index. */
@@ -109,6 +109,7 @@ class ValueReadsTests {
 
     @Test
     void aPageNamesAnErasureOnlyOnceThatIsDelivered() throws Exception {
+        log.erasures().recover(13);
         mvc.perform(get("/api/values")).andExpect(jsonPath("$.lastErasure").value(12));
         mvc.perform(get("/api/values?linearizable=true")).andExpect(jsonPath("$.lastErasure").value(13));
     }

@@ -120,7 +120,7 @@ public final class ReadApi {
                     "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .handledBy(served -> new ValueReads(served.learner().log(), served.learner().readIndexes()::await,
-                    served.learner().erasureRecord()::last, served.subscribers(), new PagePermits(PagePermits.USUAL),
+                    served.subscribers(), new PagePermits(PagePermits.USUAL),
                     ValueReads.IDLE));
 
     /** Each server binds this call to its own WebSocket. */

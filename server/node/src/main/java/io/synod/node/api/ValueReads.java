@@ -14,7 +14,6 @@ import io.synod.node.reading.ValuePages;
 import io.synod.node.reading.subscription.Subscribers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /** Answers {@link ReadApi#VALUES} with a page, or with lines if the caller accepts NDJSON. */
 public final class ValueReads implements Handler {
@@ -28,10 +27,10 @@ public final class ValueReads implements Handler {
     private final ValueLines lines;
 
     /** @param idle after at most this time without a value, a stream writes an empty line */
-    public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes, LongSupplier erasuresEnd,
+    public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes,
             Subscribers subscribers, PagePermits permits, Duration idle) {
         this.log = log;
-        this.pages = new ValuePages(log, subscribers.watch(), readIndexes, erasuresEnd);
+        this.pages = new ValuePages(log, subscribers.watch(), readIndexes);
         this.permits = permits;
         this.lines = new ValueLines(log, subscribers, idle.toNanos());
     }

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,14 +48,11 @@ public final class ValuePages {
     private final DeliveredLog log;
     private final LogWatch watch;
     private final ReadPosition.Source readIndexes;
-    private final LongSupplier erasuresEnd;
 
-    /** @param erasuresEnd gives an instance after which the log has no erasure */
-    public ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source readIndexes, LongSupplier erasuresEnd) {
+    public ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source readIndexes) {
         this.log = log;
         this.watch = watch;
         this.readIndexes = readIndexes;
-        this.erasuresEnd = erasuresEnd;
     }
 
     /**
@@ -149,7 +145,7 @@ public final class ValuePages {
         private final int limit;
         private final @Nullable ReadIndex readIndex;
         /** An erasure hides its values only once its instance counts as delivered. */
-        private final long lastErasure = Math.min(erasuresEnd.getAsLong(), log.last());
+        private final long lastErasure = Math.min(log.erasures().newest(), log.last());
         private final List<DeliveredValue> values = new ArrayList<>();
         private boolean brokeOff;
         private boolean isInAppend;

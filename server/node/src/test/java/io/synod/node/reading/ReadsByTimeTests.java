@@ -51,7 +51,7 @@ class ReadsByTimeTests {
     }
 
     private static ValuePages pages(DeliveredLog log) {
-        return new ValuePages(log, new LogWatch(log), millis -> new ReadIndex(1, log.logId(), log.last()), () -> 0);
+        return new ValuePages(log, new LogWatch(log), millis -> new ReadIndex(1, log.logId(), log.last()));
     }
 
     private static List<Long> page(DeliveredLog log, long millis, String order) throws InterruptedException {

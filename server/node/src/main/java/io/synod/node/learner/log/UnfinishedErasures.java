@@ -54,6 +54,11 @@ public final class UnfinishedErasures {
         newest = lastErasure;
     }
 
+    /** Returns an instance after which no erasure was delivered. Readers may not have that instance yet. */
+    public long newest() {
+        return newest;
+    }
+
     /** Returns whether an erasure may have been delivered at or after an instance, even one that is finished. */
     public boolean hasAnyFrom(long instance) {
         return newest >= instance;

@@ -104,11 +104,6 @@ public final class KeptErasures {
         }
     }
 
-    /** Returns an instance after which the learner has delivered no erasure. Readers may not have it yet. */
-    public synchronized long last() {
-        return last;
-    }
-
     /** Returns all gaps, in ascending order. */
     public synchronized List<ErasureRecord.Gap> gaps() {
         return record.gaps(0, last);
