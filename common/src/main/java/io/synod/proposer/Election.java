@@ -2,6 +2,7 @@ package io.synod.proposer;
 
 import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
@@ -26,6 +27,9 @@ final class Election {
 
     private static final int BACKOFFS_MAX = 6;
 
+    /** A proposer whose membership has not started yet leaves the present members so many leader timeouts. */
+    private static final int NEWCOMER_TIMEOUTS = 10;
+
     /** The newest beacon of an acceptor, with the incarnation that sent it and the time when it arrived. */
     private record Received(AcceptorBeacon beacon, long incarnation, long nanos) {}
 
@@ -42,6 +46,7 @@ final class Election {
     private long rivalSeenNanos = MonotonicTime.NEVER;
     private long campaignNanos = MonotonicTime.NO_DEADLINE;
     private long backoffNanos = MonotonicTime.NEVER;
+    private boolean isOfNewestMembers;
     private int backoffs;
     private long supportedNanos = MonotonicTime.NEVER;
 
@@ -70,6 +75,11 @@ final class Election {
         logId = log;
         leader = Ballot.NONE;
         leaderHeardNanos = MonotonicTime.NEVER;
+    }
+
+    /** Notes whether the newest membership has this proposer. That membership may not have started yet. */
+    void useNewest(ClusterLayout newestLayout) {
+        isOfNewestMembers = newestLayout.proposerIds().contains(settings.id());
     }
 
     private boolean isMember(int acceptor) {
@@ -130,7 +140,10 @@ final class Election {
 
     /** Returns whether to campaign now. Also starts the random wait that precedes a campaign, or cancels that wait. */
     boolean isTimeToCampaign(long nowNanos) {
-        if (!settings.layout().proposerIds().contains(settings.id()) || !isLeaderMissed(nowNanos) || !hasRoundsLeft()) {
+        // Only a leader can bring the log to the start of a new membership, so a newcomer must be able to step in.
+        boolean isPresent = settings.layout().proposerIds().contains(settings.id());
+        long silentNanosMin = isPresent ? timeoutNanos : NEWCOMER_TIMEOUTS * timeoutNanos;
+        if (!(isPresent || isOfNewestMembers) || !isLeaderMissed(silentNanosMin, nowNanos) || !hasRoundsLeft()) {
             campaignNanos = MonotonicTime.NO_DEADLINE;
             return false;
         }
@@ -143,7 +156,7 @@ final class Election {
         return nowNanos >= campaignNanos;
     }
 
-    private boolean isLeaderMissed(long nowNanos) {
+    private boolean isLeaderMissed(long silentNanosMin, long nowNanos) {
         if (MonotonicTime.within(rivalSeenNanos, nowNanos, timeoutNanos)) {
             return false;
         }
@@ -154,7 +167,7 @@ final class Election {
                     && isMember(a)
                     && isOfLog(received)
                     && MonotonicTime.within(received.nanos, nowNanos, timeoutNanos)
-                    && received.beacon.leaderSilentMicros() >= timeoutNanos / 1_000) {
+                    && received.beacon.leaderSilentMicros() >= silentNanosMin / 1_000) {
                 missing++;
             }
         }

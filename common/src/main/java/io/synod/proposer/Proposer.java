@@ -189,6 +189,7 @@ public class Proposer implements Role {
     private void useMemberships(Memberships all) {
         leadership.useLevel((members == null ? all.newest() : members).level());
         leadership.useMembers(all, members);
+        election.useNewest(all.newest().layout());
         transferPolicy.useLevel(all.newest().level());
         known.noteWatermark(all.settled());
     }
