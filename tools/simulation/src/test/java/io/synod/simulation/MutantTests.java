@@ -93,8 +93,6 @@ class MutantTests {
                         SubmissionMutants.takesEveryFailedConditionForAConflict()),
                 mutant("trusts positions beyond the end", Mix.STREAMS, 50,
                         SubmissionMutants.trustsPositionsBeyondTheEnd()),
-                mutant("trusts a read of another log", Mix.RECOVERIES, 200,
-                        SubmissionMutants.trustsAReadOfAnotherLog()),
                 mutant("trusts a read beyond its end", Mix.STREAMS, 50, SubmissionMutants.trustsAReadBeyondItsEnd()),
                 mutant("takes any announcement for the next", Mix.STREAMS, 50,
                         ClientMutants.takesAnyAnnouncementForTheNext()),

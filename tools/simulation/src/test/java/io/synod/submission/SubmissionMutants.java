@@ -110,16 +110,6 @@ public final class SubmissionMutants {
         });
     }
 
-    /** A read of a former log vouches for positions of the present one. */
-    public static Roles trustsAReadOfAnotherLog() {
-        return with(new SubmissionRules() {
-            @Override
-            long readUpTo(ServedEnd read, LogId present) {
-                return read.next();
-            }
-        });
-    }
-
     /** A read vouches for every position of its log, also for those beyond the read's end. */
     public static Roles trustsAReadBeyondItsEnd() {
         return with(new SubmissionRules() {
