@@ -24,6 +24,8 @@ public final class Progress {
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final long MEGABYTE = 1_000_000;
     private static final String ERASE_LINE = "\r\u001b[K";
+    private static final String WRAP_OFF = "\u001b[?7l";
+    private static final String WRAP_ON = "\u001b[?7h";
 
     private final PrintWriter out;
     private final boolean terminal;
@@ -51,7 +53,8 @@ public final class Progress {
     /** Replaces the current state. */
     public synchronized void state(String text) {
         if (terminal) {
-            out.print(ERASE_LINE + text);
+            // Only the last row can be erased, so a state that wraps would leave a row behind each time.
+            out.print(ERASE_LINE + WRAP_OFF + text + WRAP_ON);
             out.flush();
             lineOpen = true;
         } else if (nanos.getAsLong() - lineNanos >= SILENCE_MAX.toNanos()) {

@@ -37,6 +37,16 @@ class ProgressTests {
             }
         }
 
-        assertThat(out.toString()).endsWith("copying: 3 of 8 MB\r\u001b[K");
+        assertThat(out.toString()).endsWith("copying: 3 of 8 MB\u001b[?7h\r\u001b[K");
+    }
+
+    @Test
+    void aTerminalWrapsALineThatStaysButNoState() {
+        Progress progress = new Progress(new PrintWriter(out), true, nanos::get);
+
+        progress.state("state");
+        progress.line("line");
+
+        assertThat(out.toString()).containsSubsequence("\u001b[?7l", "state", "\u001b[?7h", "line");
     }
 }

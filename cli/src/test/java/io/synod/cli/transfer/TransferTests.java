@@ -224,6 +224,6 @@ class TransferTests {
         bar.show("importing", 0, 0);
         nowNanos.set(5_000_000_000L);
         bar.show("importing", 5_000, 0.25);
-        assertThat(err.toString().replace("\u001b[K", "").strip()).isEqualTo(expected);
+        assertThat(err.toString().replaceAll("\u001b\\[(K|\\?7[lh])", "").strip()).isEqualTo(expected);
     }
 }
