@@ -252,6 +252,7 @@ public final class Channel {
         }
     }
 
+    /** Takes a part of a message. After a last part, the caller must {@link #tell} the waiting threads. */
     void onPart(ByteBuffer part, boolean isLast) throws ProtocolException {
         synchronized (this) {
             if (end != null) {
@@ -274,10 +275,9 @@ public final class Channel {
             messages.add(unfinished.flip());
             unfinished = ByteBuffer.allocate(0);
         }
-        tell();
     }
 
-    private void tell() {
+    void tell() {
         LockSupport.unpark(taker);
         LockSupport.unpark(sender);
         listener.run();

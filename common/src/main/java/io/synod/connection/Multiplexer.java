@@ -4,6 +4,8 @@ import io.synod.protocol.ProtocolLimits;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -82,6 +84,8 @@ public final class Multiplexer {
 
     private final End own;
     private final Map<Long, Channel> channels = new ConcurrentHashMap<>();
+    /** The channels with news in the message that is being received. Only the receiving thread uses the list. */
+    private final List<Channel> untold = new ArrayList<>();
     private final Queue<Frame> frames = new ConcurrentLinkedQueue<>();
     private final Queue<Thread> awaitingRoom = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
@@ -130,6 +134,16 @@ public final class Multiplexer {
      * @throws ProtocolException if the message is malformed; the caller must end the connection
      */
     public void receive(ByteBuffer message) throws ProtocolException {
+        try {
+            takeFrames(message);
+        } finally {
+            // A caller that was woken by the head of its answer would only wait again, for the body.
+            untold.forEach(Channel::tell);
+            untold.clear();
+        }
+    }
+
+    private void takeFrames(ByteBuffer message) throws ProtocolException {
         while (message.hasRemaining()) {
             onFrame(Fields.read(message, "a frame", in -> {
                 byte type = in.get();
@@ -157,7 +171,12 @@ public final class Multiplexer {
                 case CREDIT -> channel.onCredit(Fields.read(frame.payload, "a credit", ByteBuffer::getInt));
                 case CLOSE -> channel.onEnd(Fields.read(frame.payload, "a close code", ByteBuffer::getInt),
                         Fields.read(frame.payload, "a reason", Fields::text));
-                default -> channel.onPart(frame.payload, frame.type == LAST);
+                default -> {
+                    channel.onPart(frame.payload, frame.type == LAST);
+                    if (frame.type == LAST && (untold.isEmpty() || !untold.getLast().equals(channel))) {
+                        untold.add(channel);
+                    }
+                }
             }
         }
     }

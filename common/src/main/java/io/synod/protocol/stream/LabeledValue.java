@@ -170,7 +170,10 @@ public record LabeledValue(Bytes whole, int headersAt) {
             headers.put(name, whole.slice(at + Short.BYTES, twoBytes(whole, at)).utf8());
             at += Short.BYTES + twoBytes(whole, at);
         }
-        return new Labels(streams().stream().map(Bytes::utf8).toList(), headers);
+        List<Bytes> names = streams();
+        return new Labels(
+                names.size() == 1 ? List.of(names.getFirst().utf8()) : names.stream().map(Bytes::utf8).toList(),
+                headers);
     }
 
     private int valueAt() {

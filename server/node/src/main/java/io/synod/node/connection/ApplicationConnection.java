@@ -162,6 +162,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         return true;
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many answers share a message
     private void answer(CallQueue.Turn turn) {
         Channel channel = turn.channel();
         serve(channel, () -> {
