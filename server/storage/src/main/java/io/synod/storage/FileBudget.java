@@ -17,7 +17,7 @@ public record FileBudget(long limit) {
     private static final int RESERVE = 2_048;
 
     /** RocksDB holds the index of each open file in memory, so this also bounds that memory. */
-    private static final int SORTED_FILES_MAX = 4_096;
+    private static final int SORTED_FILES_MAX = 1_024;
 
     /** Returns the budget of this process. A system that does not tell its limit is taken to have just enough. */
     public static FileBudget ofThisProcess() {
