@@ -80,7 +80,8 @@ public final class LogPages {
     }
 
     /** Does the same from where an earlier read has ended, and also says whether an erasure has come in between. */
-    public ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, LogFeed.Consumer consumer)
+    public ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen,
+            LogFeed.Consumer consumer)
             throws InterruptedException {
         String from = earlier.next().toString();
         Page page = page(null, query(earlier.log(), from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);

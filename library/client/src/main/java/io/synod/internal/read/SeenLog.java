@@ -13,7 +13,8 @@ public final class SeenLog {
     /** Notes that an instance is decided. Logs have no order, so the log that was named last counts. */
     public void note(LogId log, long instance) {
         LogEnd known = seen.get();
-        while (log.isKnown() && instance > 0 && (known == null || known.instance() < instance || !known.log().equals(log))
+        while (log.isKnown() && instance > 0
+                && (known == null || known.instance() < instance || !known.log().equals(log))
                 && !seen.compareAndSet(known, new LogEnd(log, instance))) {
             known = seen.get();
         }

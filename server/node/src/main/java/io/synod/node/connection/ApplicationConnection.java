@@ -44,7 +44,6 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private volatile @Nullable Thread sender;
     private volatile long heardNanos = System.nanoTime();
 
-
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
         this.all = all;
         this.handshake = handshake;

@@ -1,6 +1,7 @@
 package io.synod.internal.read.learner;
 
 import io.synod.cluster.ClusterFile;
+import io.synod.cluster.http.Endpoint;
 import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.LogId;
@@ -22,7 +23,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import io.synod.cluster.http.Endpoint;
 
 /** The learners that the library reads from. Those in other processes follow the changes of members. Thread-safe. */
 public final class Learners {
