@@ -8,6 +8,7 @@ import io.synod.node.learner.log.StreamOrigins;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.OriginsFile;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
@@ -123,7 +124,11 @@ final class OriginKeeper implements AutoCloseable {
 
     private void run(OriginsFile target) {
         while (takeWork()) {
-            readOn();
+            try {
+                readOn();
+            } catch (ProblemException e) {
+                logger.warn("Retention waits until the log can be read again: {}", e.toString());
+            }
             long through = origins.through();
             try {
                 if (!closed) {

@@ -10,6 +10,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
@@ -94,7 +95,7 @@ public final class ErasureFetcher {
         try {
             LearnerSnapshot snapshot = isRunning ? store.snapshotAtOrBelow(instance) : null;
             return snapshot == null || snapshot.instance() != instance ? instance : LogState.of(snapshot).lastErasure();
-        } catch (RecordDamagedException e) {
+        } catch (RecordDamagedException | ProblemException e) {
             return instance;
         }
     }
@@ -103,7 +104,7 @@ public final class ErasureFetcher {
         try {
             Delivered delivered = isRunning ? log.unmasked(instance) : null;
             return delivered == null ? null : delivered.batch();
-        } catch (RecordDamagedException e) {
+        } catch (RecordDamagedException | ProblemException e) {
             return null;
         }
     }
