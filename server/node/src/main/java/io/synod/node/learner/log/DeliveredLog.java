@@ -20,7 +20,6 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
-import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -89,9 +88,7 @@ public final class DeliveredLog {
     private volatile @Nullable Continuation continuation;
     private volatile boolean closing;
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
-
-    /** The reference is soft, so that the cache gives way before the heap runs out. */
-    private volatile SoftReference<@Nullable StreamCache> streamCache = new SoftReference<>(null);
+    private volatile StreamCache streamCache;
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
@@ -114,6 +111,7 @@ public final class DeliveredLog {
         this.erasures = new UnfinishedErasures(store.unfinishedErasures(), newErasures);
         this.last = store.stored();
         this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
+        this.streamCache = emptyCache();
     }
 
     /** Has filtered reads use an index. */
@@ -171,16 +169,11 @@ public final class DeliveredLog {
      * reader with the former mask fills a cache that no later reader gets (rule E2).
      */
     private void forgetCachedStreams() {
-        streamCache = new SoftReference<>(null);
+        streamCache = emptyCache();
     }
 
-    private StreamCache streamCache() {
-        StreamCache cache = streamCache.get();
-        if (cache == null) {
-            cache = new StreamCache(this, 2 * Math.min(memoryBytes(), Runtime.getRuntime().maxMemory() / 8));
-            streamCache = new SoftReference<>(cache);
-        }
-        return cache;
+    private StreamCache emptyCache() {
+        return new StreamCache(this, 2 * Math.min(memoryBytes(), Runtime.getRuntime().maxMemory() / 8));
     }
 
     /** Returns the erasures whose values are only hidden from readers so far. */
@@ -363,7 +356,7 @@ public final class DeliveredLog {
      *
      * @throws PositionGoneException if it is not retained any more
      * @throws RecordDamagedException if it is retained and cannot be read
-     * @throws ProblemException if it is retained, and the node has closed its store
+     * @throws ProblemException if it is retained, and the node has closed its store or cannot open a file for now
      */
     public @Nullable Delivered get(long instance) {
         if (instance > last) {
@@ -407,6 +400,7 @@ public final class DeliveredLog {
      * Returns an instance as it is stored; null if it is not retained. No reader may get the result (rule E2).
      *
      * @throws RecordDamagedException if it is retained and cannot be read
+     * @throws ProblemException if the store cannot open a file for now
      */
     public @Nullable Delivered unmasked(long instance) {
         if (instance > last || instance < floor) {
@@ -441,7 +435,7 @@ public final class DeliveredLog {
             ValueConsumer consumer) {
         Bytes stream = selection.onlyStream();
         return stream != null && from.index() == 0 && from.instance() == first()
-                ? streamCache().read(stream, from.instance(), valuesMax, readBytesMax, selection, consumer)
+                ? streamCache.read(stream, from.instance(), valuesMax, readBytesMax, selection, consumer)
                 : scan(from, valuesMax, readBytesMax, selection, consumer);
     }
 

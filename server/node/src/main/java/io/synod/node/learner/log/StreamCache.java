@@ -3,9 +3,11 @@ package io.synod.node.learner.log;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the values of the streams that were last read from their beginning, so that the next such read takes from the
@@ -41,18 +43,30 @@ final class StreamCache {
     /** The values of a stream before an instance. */
     private record Known(Bytes records, int count, long end) {}
 
+    private static final class Contents {
+
+        final BlockPool pool;
+
+        /** The entry that was read longest ago comes first. */
+        final LinkedHashMap<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+
+        Contents(long bytesMax) {
+            pool = new BlockPool(bytesMax);
+        }
+    }
+
     private final DeliveredLog log;
-    private final BlockPool pool;
+    private final long poolBytes;
     private final long entriesMax;
     private final int streamBytesMax;
 
-    /** The entry that was read longest ago comes first. */
-    private final LinkedHashMap<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    /** Readers hold the contents only within the monitor, so that a full heap can take them from a busy learner too. */
+    private SoftReference<@Nullable Contents> contents = new SoftReference<>(null);
 
     StreamCache(DeliveredLog log, long bytesMax) {
         long bytes = Math.max(bytesMax, BYTES_AN_ENTRY);
         this.log = log;
-        this.pool = new BlockPool(bytes);
+        this.poolBytes = bytes;
         this.entriesMax = bytes / BYTES_AN_ENTRY;
         this.streamBytesMax = (int) Math.min(STREAM_BYTES_MAX, bytes / 4);
     }
@@ -82,33 +96,53 @@ final class StreamCache {
         return next;
     }
 
+    private Contents contents() {
+        Contents held = contents.get();
+        if (held == null) {
+            held = new Contents(poolBytes);
+            contents = new SoftReference<>(held);
+        }
+        return held;
+    }
+
     /** Finds nothing for a read that may end among the cached values, since only the log knows where appends end. */
     private synchronized Known find(Bytes stream, long first, int valuesMax, long bytesMax) {
-        Entry entry = entries.get(stream);
+        Contents held = contents();
+        Entry entry = held.entries.get(stream);
         if (entry != null && !entry.beginsAt(first)) {
-            entries.remove(stream);
-            pool.free(entry.records);
+            held.entries.remove(stream);
+            held.pool.free(entry.records);
         } else if (entry != null && entry.count < valuesMax && entry.records.length() < bytesMax) {
-            return new Known(Bytes.wrap(pool.copyOf(entry.records)), entry.count, entry.end);
+            return new Known(Bytes.wrap(held.pool.copyOf(entry.records)), entry.count, entry.end);
         }
         return new Known(Bytes.EMPTY, 0, first);
     }
 
     private synchronized void extend(Bytes stream, long first, long from, long end, RecordedValues added) {
-        Entry entry = entries.get(stream);
+        try {
+            add(stream, first, from, end, added);
+        } catch (OutOfMemoryError e) {
+            // The entry may have a part of the new records, which the next reader would get twice.
+            contents.clear();
+        }
+    }
+
+    private void add(Bytes stream, long first, long from, long end, RecordedValues added) {
+        Contents held = contents();
+        Entry entry = held.entries.get(stream);
         if (entry == null && from == first) {
             entry = new Entry(first);
-            entries.put(Bytes.wrap(stream.toByteArray()), entry);
+            held.entries.put(Bytes.wrap(stream.toByteArray()), entry);
         }
         ByteBuffer records = added.records();
         // Another reader may have extended or displaced the entry meanwhile.
         if (entry == null || entry.end != from || entry.records.length() + records.remaining() > streamBytesMax) {
             return;
         }
-        while (entries.size() > entriesMax || !pool.hasRoomFor(records.remaining())) {
-            pool.free(Objects.requireNonNull(entries.pollFirstEntry()).getValue().records);
+        while (held.entries.size() > entriesMax || !held.pool.hasRoomFor(records.remaining())) {
+            held.pool.free(Objects.requireNonNull(held.entries.pollFirstEntry()).getValue().records);
         }
-        pool.append(entry.records, records);
+        held.pool.append(entry.records, records);
         entry.count += added.count();
         entry.firstWithValue = Math.min(entry.firstWithValue, added.firstInstance());
         entry.end = end;

@@ -1,7 +1,9 @@
 package io.synod.node.learner.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
@@ -134,6 +136,28 @@ class StreamReadsTests {
             requireAsAScan(log, 1, 100, "ann");
             assertThat(lookedAt).hasValue(events);
         }
+    }
+
+    /** At a busy learner some read is always under way. */
+    @Test
+    void theCacheGivesWayToAFullHeapDuringARead() {
+        long words = Runtime.getRuntime().maxMemory() / Long.BYTES;
+        assumeTrue(words < Integer.MAX_VALUE / 2, "one array must be able to exceed the heap");
+        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
+        AtomicInteger lookedAt = new AtomicInteger();
+        log.selectBy(filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
+        append(log, List.of("ann"));
+        requireAsAScan(log, 1, 100, "ann");
+        append(log, List.of("other"));
+
+        var unused = log.read(LogPosition.atStartOf(1), 100, Long.MAX_VALUE,
+                log.select(StreamFilter.of(List.of("ann"))),
+                (instance, index, session, number, value) -> assertThatThrownBy(
+                        () -> assertThat(new long[(int) words]).isNotEmpty()).isInstanceOf(OutOfMemoryError.class));
+
+        lookedAt.set(0);
+        requireAsAScan(log, 1, 100, "ann");
+        assertThat(lookedAt).hasValue(2);
     }
 
     @Test
