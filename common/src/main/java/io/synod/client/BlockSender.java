@@ -28,6 +28,7 @@ final class BlockSender {
     private final ResendTimeout resendTimeout;
     private final SubmitAttempts attempts;
     private final OutstandingValues outstanding;
+    private final Locator locator;
     private final ResendTimer timer;
     private final SendWindow window;
     /** The new blocks of the next message. Each value with a key is a block, and seldom fills a message. */
@@ -52,12 +53,14 @@ final class BlockSender {
             ResendTimeout resendTimeout,
             SubmitAttempts attempts,
             OutstandingValues outstanding,
+            Locator locator,
             ResendTimer timer,
             RandomGenerator random) {
         this.settings = settings;
         this.resendTimeout = resendTimeout;
         this.attempts = attempts;
         this.outstanding = outstanding;
+        this.locator = locator;
         this.timer = timer;
         this.window = new SendWindow(settings.window(), random);
     }
@@ -210,7 +213,7 @@ final class BlockSender {
         int valuesRoom = Math.min(window.values() - onTheWay, sessionWindow - outstanding.sealedValues());
         while (valuesRoom > 0 && outstanding.waitingValues() > 0) {
             long bytesRoom = settings.windowBytes() - outstanding.sealedBytes();
-            if (bytesRoom <= 0) {
+            if (bytesRoom <= 0 || outstanding.isKeyedNext() && outstanding.blocks().size() >= locator.room()) {
                 break;
             }
             Block block = outstanding.seal(session, valuesRoom, Math.min(bytesRoom, blockBytesMax));

@@ -99,7 +99,7 @@ final class Lane {
         this.random = random;
         this.outstanding = new OutstandingValues(index, rules, counters, resendTimeout);
         this.timer = new ResendTimer(resendTimeout);
-        this.sender = new BlockSender(settings, resendTimeout, attempts, outstanding, timer, random);
+        this.sender = new BlockSender(settings, resendTimeout, attempts, outstanding, locator, timer, random);
     }
 
     State state() {

@@ -179,6 +179,14 @@ final class Locator {
         return ask(new Key(locate.instance(), locate.session(), locate.number()), question);
     }
 
+    /**
+     * Returns how many blocks may be in flight when another value with a key is sent. Each may need a question, and
+     * the value's outcome is unknown without one. Half of the questions are left to values without keys.
+     */
+    int room() {
+        return QUESTIONS_MAX / 2 - open.size();
+    }
+
     /** Returns the learner that is asked now; null if there is none. */
     @Nullable
     NodeId learner() {

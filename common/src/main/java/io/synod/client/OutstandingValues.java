@@ -87,6 +87,11 @@ final class OutstandingValues {
         return submissions.isEmpty() && blocks.isEmpty();
     }
 
+    /** Whether the first waiting value has a key; a value must be waiting. */
+    boolean isKeyedNext() {
+        return waiting.getFirst().key != null;
+    }
+
     long nextNumber() {
         return nextNumber;
     }

@@ -233,4 +233,23 @@ class KeyedValueTests {
         assertThat(cluster.takeSent()).hasSize(2).allSatisfy(
                 sent -> assertThat(sent.entries()).singleElement().isInstanceOf(LogEntry.KeyedValue.class));
     }
+
+    @Test
+    void aBurstWaitsForTheLearnersAnswersAndIsNotUnknown() {
+        Bytes value = Bytes.ofUtf8("a");
+        for (int i = 1; i <= 5_000; i++) {
+            var _ = cluster.client.submit(0, ValueKey.of(Bytes.ofUtf8("k" + i), value), value, cluster.nowNanos());
+            if (i % 1_000 == 0) {
+                cluster.round();
+                cluster.decideAll();
+            }
+        }
+        for (int turn = 0; turn < 4; turn++) {
+            cluster.pass(5);
+            cluster.takeKeysAsked().forEach(asked -> cluster.locate(asked, 1, 0, "a"));
+            cluster.decideAll();
+        }
+
+        assertThat(cluster.outputs.stream().filter(ClientOutput.Decided.class::isInstance).count()).isEqualTo(5_000);
+    }
 }
