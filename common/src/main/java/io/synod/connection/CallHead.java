@@ -33,7 +33,8 @@ public record CallHead(String line, long bodyBytes, Map<String, String> headers)
     public static boolean hasCome(Channel channel, String lineStart) {
         ByteBuffer message = channel.peek();
         return message != null && message.limit() >= Integer.BYTES + lineStart.length() && lineStart
-                .equals(new String(message.array(), Integer.BYTES, lineStart.length(), StandardCharsets.ISO_8859_1));
+                .equals(new String(message.array(), message.arrayOffset() + Integer.BYTES, lineStart.length(),
+                        StandardCharsets.ISO_8859_1));
     }
 
     /** Waits at most so many nanoseconds for a channel's first message, and reads it. */

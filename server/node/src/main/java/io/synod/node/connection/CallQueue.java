@@ -33,6 +33,9 @@ final class CallQueue {
     /** A call whose turn has come, or that waits for a thread. */
     record Turn(Channel channel, boolean hasReadIndex) {}
 
+    /** A read index that a call waits for, and since when. */
+    private record Asked(CompletableFuture<ReadIndex> index, long sinceNanos) {}
+
     private final Executor threads;
     private final Supplier<CompletableFuture<ReadIndex>> readIndexes;
     private final Consumer<Turn> server;
@@ -40,8 +43,7 @@ final class CallQueue {
     private final Semaphore places = new Semaphore(OPEN_MAX);
     /** The calls of the message that is being received. Only the receiving thread uses the list. */
     private final List<Channel> arrived = new ArrayList<>();
-    /** The read indexes that calls wait for, and since when. */
-    private final Map<CompletableFuture<ReadIndex>, Long> asked = new ConcurrentHashMap<>();
+    private final Map<Channel, Asked> asked = new ConcurrentHashMap<>();
     /** This object's monitor guards these three fields. */
     private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
     private int running;
@@ -69,9 +71,9 @@ final class CallQueue {
         for (Channel channel : arrived) {
             if (CallHead.hasCome(channel, READ)) {
                 CompletableFuture<ReadIndex> index = readIndexes.get();
-                asked.put(index, nowNanos);
+                asked.put(channel, new Asked(index, nowNanos));
                 var unused = index.whenComplete((reached, failure) -> {
-                    asked.remove(index);
+                    asked.remove(channel);
                     run(new Turn(channel, failure == null));
                 });
             } else {
@@ -83,16 +85,16 @@ final class CallQueue {
 
     /** Stops waiting for the read indexes that are late. */
     void expire(long nowNanos) {
-        asked.forEach((index, sinceNanos) -> {
-            if (nowNanos - sinceNanos > INDEX_NANOS_MAX) {
-                index.cancel(false);
+        for (Asked one : asked.values()) {
+            if (nowNanos - one.sinceNanos > INDEX_NANOS_MAX) {
+                one.index.cancel(false);
             }
-        });
+        }
     }
 
     /** Stops waiting for all read indexes, since the connection has ended. */
     void expireAll() {
-        asked.keySet().forEach(index -> index.cancel(false));
+        asked.values().forEach(one -> one.index.cancel(false));
     }
 
     synchronized boolean hasSeveralRunning() {

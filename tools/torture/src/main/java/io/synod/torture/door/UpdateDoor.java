@@ -66,7 +66,8 @@ final class UpdateDoor implements Door {
         Mark end = read(calls, streams);
         // A second update begins after some rivals have won, and may be handed a history that lacks their values.
         for (int i = 0; i < 2; i++) {
-            update(calls, streams, User.draw(2) == 0 ? Form.WHOLE : Form.values()[User.draw(Form.values().length)], end,
+            List<Form> forms = List.of(Form.values());
+            update(calls, streams, User.draw(2) == 0 ? Form.WHOLE : forms.get(User.draw(forms.size())), end,
                     this::drawDecision);
         }
         var _ = read(calls, streams);

@@ -9,7 +9,6 @@ import io.synod.node.problem.ProblemException;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.submission.concurrent.Workers;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -188,7 +187,8 @@ public final class ReadIndexes {
                 served.add(waiting.removeFirst());
             }
         }
-        Executor thread = served.size() <= WOKEN_BY_LOOP_MAX ? Runnable::run : Workers.BRIEF;
+        Executor thread = served.size() <= WOKEN_BY_LOOP_MAX ? Runnable::run
+                : task -> scheduler.start("paxos-read-wake", task);
         thread.execute(() -> served.forEach(waiter -> waiter.answer.complete(readIndex)));
     }
 
