@@ -27,7 +27,7 @@ final class LocateHandler {
     /** Beyond so many watches the oldest is dropped. Its client then asks, and watches again. */
     private static final int WATCHES_MAX = 4_096;
 
-    private record Watch(NodeId client, long lastNumber) {}
+    private record Watch(NodeId client, LogId logId, long lastNumber) {}
 
     private record Question(NodeId from, LogId logId, long instance, Message question) {}
 
@@ -49,7 +49,7 @@ final class LocateHandler {
             ask(new Question(from, locate.logId(), locate.instance(), locate), effects);
             return;
         }
-        watches.putLast(locate.session(), new Watch(from, locate.number()));
+        watches.putLast(locate.session(), new Watch(from, locate.logId(), locate.number()));
         if (watches.size() > WATCHES_MAX) {
             watches.pollFirstEntry();
         }
@@ -62,7 +62,7 @@ final class LocateHandler {
         }
         for (SessionTable.KeyedTurn turn : delivery.state().sessions().keyedTurns()) {
             Watch watch = watches.get(turn.session());
-            if (watch != null && turn.number() <= watch.lastNumber) {
+            if (watch != null && watch.logId.equals(logId) && turn.number() <= watch.lastNumber) {
                 LocateKey unasked = new LocateKey(logId, instance, turn.session(), turn.number(), turn.key());
                 effects.send(watch.client, Objects.requireNonNull(delivery.locate(unasked)));
             }

@@ -106,7 +106,10 @@ public final class LogPages {
             }
             // The first page has said where the read ends, so the other pages need no read index.
             page = page(page.learner, query(page.log, page.next.toString(), end), Demand.ERASURES);
-            end = page.log.equals(end.log()) ? end : new LogEnd(page.log, page.last);
+            if (!page.log.equals(end.log())) {
+                end = new LogEnd(page.log, page.last);
+                mayPassErasure = true;
+            }
         }
     }
 

@@ -41,7 +41,8 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final Semaphore sessions = new Semaphore(SESSIONS_MAX);
     private final AtomicReference<@Nullable Closing> closing = new AtomicReference<>();
     private final CountDownLatch gone = new CountDownLatch(1);
-    private volatile @Nullable Thread sender;
+    /** The thread that is sending. This object's monitor guards it, since that thread goes on to other work. */
+    private @Nullable Thread sender;
     private volatile long heardNanos = System.nanoTime();
 
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
@@ -78,11 +79,14 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     }
 
     /** Interrupts a send that still waits although its socket is closed. */
-    public void interrupt() {
-        Thread sending = sender;
-        if (sending != null) {
-            sending.interrupt();
+    public synchronized void interrupt() {
+        if (sender != null) {
+            sender.interrupt();
         }
+    }
+
+    private synchronized void setSender(@Nullable Thread thread) {
+        sender = thread;
     }
 
     private void end(int code, String reason) {
@@ -105,11 +109,11 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     }
 
     private void send(ByteBuffer message) throws IOException {
-        sender = Thread.currentThread();
+        setSender(Thread.currentThread());
         try {
             socket.sendBinary(message);
         } finally {
-            sender = null;
+            setSender(null);
         }
     }
 

@@ -143,7 +143,8 @@ public final class StreamChecks {
     private @Nullable AppendFindings knownConflicts(@Nullable String logId, AtomicAppend append) {
         LogId own = log.logId();
         if (append.conditions().isEmpty() || !append.moves().isEmpty() || !own.isKnown()
-                || !own.toString().equals(logId) || log.stopped() != null) {
+                || !own.toString().equals(logId) || log.stopped() != null || log.paused() != null
+                || log.hasFormerName()) {
             return null;
         }
         List<AppendFindings.Finding> findings = new ArrayList<>();

@@ -170,6 +170,9 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 frames.flush();
                 return SubscriptionEnd.Kind.DAMAGED
                         .end("instance " + e.instance() + " is damaged here; another learner has it");
+            } catch (ProblemException e) {
+                frames.flush();
+                return SubscriptionEnd.Kind.PAUSED.end(String.valueOf(e.getMessage()));
             }
             instance = position.instance();
             values = sent;
