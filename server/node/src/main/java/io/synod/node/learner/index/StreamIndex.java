@@ -207,11 +207,11 @@ public final class StreamIndex implements AutoCloseable {
     }
 
     /**
-     * A read seeks in each segment, and only retention gains from small ones. So each segment is four times as large as
-     * the previous one until the log is first cut.
+     * A read of a name seeks in each segment, so the first segments grow quickly unless the log is cut. Later ones grow
+     * slowly, because the index serves only a prefix that has few entries in a segment.
      */
     private static long segmentFactor(int segments, boolean isCut) {
-        return isCut ? segments : 1L << (2 * Math.clamp(segments - 1L, 0, 4));
+        return isCut ? segments : Math.max(segments, 1L << (2 * Math.clamp(segments - 1L, 0, 2)));
     }
 
     private @Nullable Delivered readOrNull(long instance) {
