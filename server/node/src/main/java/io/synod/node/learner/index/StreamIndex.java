@@ -2,6 +2,7 @@ package io.synod.node.learner.index;
 
 import io.synod.learner.output.Delivered;
 import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.Selection;
@@ -137,6 +138,7 @@ public final class StreamIndex implements AutoCloseable {
         table = opened;
         IndexTable.Progress stored = opened.progress();
         segmentStart = stored == null ? 0 : stored.end().instance();
+        ProgressLog building = new ProgressLog(logger, scheduler::nanoTime);
         while (!closed && !isDamaged) {
             LogId present = log.logId();
             if (stored == null && present.isKnown() && log.last() > 0) {
@@ -151,10 +153,13 @@ public final class StreamIndex implements AutoCloseable {
                 isDamaged = true;
             } else if (stored != null && present.isKnown() && stored.end().instance() <= log.last()) {
                 stored = step(opened, stored);
+                building.report("The index of streams has reached instance {} of {}", stored.end().instance() - 1,
+                        log.last());
             }
             progress = isDamaged ? null : stored;
             if (stored == null || !present.isKnown() || stored.end().instance() > log.last()) {
                 scheduler.park(REST_NANOS);
+                building = new ProgressLog(logger, scheduler::nanoTime);
             }
         }
         closeTable();
