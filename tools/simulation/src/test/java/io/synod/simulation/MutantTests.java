@@ -100,8 +100,8 @@ class MutantTests {
                         SubmissionMutants.movesAConditionPastWhatIsGone()),
                 mutant("lets an append reach another log", Mix.RECOVERIES, 200,
                         SubmissionMutants.letsAnAppendReachAnotherLog()),
-                mutant("trusts positions of another log", Mix.RECOVERIES, 200,
-                        SubmissionMutants.trustsPositionsOfAnotherLog()),
+                Arguments.of("trusts positions of another log", Mix.RECOVERIES, 200,
+                        SubmissionMutants.trustsPositionsOfAnotherLog(), "T1[13]: "),
                 mutant("skips a value after a failed condition", Mix.STREAMS, 50,
                         ConsumerMutants.skipsAValueAfterAFailedCondition()),
                 mutant("invents a stored position", Mix.STREAMS, 50, ConsumerMutants.inventsAStoredPosition()),
@@ -111,13 +111,13 @@ class MutantTests {
     }
 
     private static Arguments mutant(String name, Mix mix, int seedsMax, Roles roles) {
-        return Arguments.of(name, mix, seedsMax, roles);
+        return Arguments.of(name, mix, seedsMax, roles, Mutants.ANY);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
-    void aMutantIsCaughtWithinTheStatedNumberOfSeeds(String name, Mix mix, int seedsMax, Roles mutant) {
-        Options caught = Mutants.requireCaught(name, mutant, Mutants.runs(mix, seedsMax), Mutants.ANY);
+    void aMutantIsCaughtWithinTheStatedNumberOfSeeds(String name, Mix mix, int seedsMax, Roles mutant, String failure) {
+        Options caught = Mutants.requireCaught(name, mutant, Mutants.runs(mix, seedsMax), failure);
 
         if (Seeds.areAllRun()) {
             assertThat(Simulation.run(caught).failure()).as("the run without the mutant").isNull();

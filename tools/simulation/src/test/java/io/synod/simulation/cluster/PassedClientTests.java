@@ -70,7 +70,12 @@ class PassedClientTests {
 
     @Test
     void theCheckersCatchAClientThatSkipsWhatWasTrimmed() {
-        assertThatThrownBy(() -> busyRun(1, CatchUpMutants.skipsWhatWasTrimmed())).isInstanceOf(RunFailure.class);
+        // In most runs such a client only stalls, which a directed run does not judge.
+        assertThatThrownBy(() -> {
+            for (long seed = 1; seed <= 20; seed++) {
+                var _ = busyRun(seed, CatchUpMutants.skipsWhatWasTrimmed());
+            }
+        }).isInstanceOf(RunFailure.class).hasMessageContaining("a user was told");
     }
 
     @Test
