@@ -20,6 +20,7 @@ public enum FileKind {
     CONFIGURED("store/configured"),
     ERASURES("store/erasures"),
     ORIGINS("store/stream-origins"),
+    CHECKED_FILES("store/checked-files"),
     CHECKPOINT_NOTES("checkpoint-notes"),
     WAL("store/engine/\\d+\\.log"),
     SST("store/engine/\\d+\\.sst"),
