@@ -3,10 +3,10 @@ package io.synod.storage;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.runtime.thread.PeriodicTask;
 import io.synod.runtime.thread.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -58,21 +58,12 @@ public final class StoreOpening {
 
     /** The engine opens its files in one native call, so another thread must say that the start goes on. */
     private static <T> T reported(Path path, Supplier<T> attempt) {
-        CountDownLatch ended = new CountDownLatch(1);
-        Thread.ofPlatform().daemon().name("paxos-store-opening").start(() -> {
-            long step = ProgressLog.INTERVAL.toSeconds();
-            try {
-                for (long seconds = step; !ended.await(step, TimeUnit.SECONDS); seconds += step) {
-                    log.info("The store in {} is still being opened after {} s", path, seconds);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        try {
+        long begunNanos = System.nanoTime();
+        try (PeriodicTask reports = new PeriodicTask("paxos-store-opening")) {
+            Runnable report = () -> log.info("The store in {} is still being opened after {} s", path,
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begunNanos));
+            reports.start(report, ProgressLog.INTERVAL, ProgressLog.INTERVAL);
             return attempt.get();
-        } finally {
-            ended.countDown();
         }
     }
 
