@@ -50,13 +50,15 @@ class ErrorsIT {
     /**
      * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, StreamListTests an
      * index that is not ready, and ReplicaApplicationTests a probe that is down and a service that is locked down.
-     * StreamErasuresTests provokes what needs a learner that has stopped. OpenApiIT provokes the rest.
+     * StreamErasuresTests provokes what needs a learner that has stopped, and BackupsTests a file that is damaged after
+     * its check. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
             "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
             "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503",
-            "POST /api/erasures 404", "POST /api/retention 404", "GET /api/retention 409");
+            "POST /api/erasures 404", "POST /api/retention 404", "GET /api/retention 409",
+            "GET /actuator/backup/{path} 409");
     /**
      * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
      * just after it has answered.
@@ -377,6 +379,8 @@ class ErrorsIT {
             expect("POST /api/appends 504", append.join(), "may be decided");
             expect("GET /api/position 503", get(cluster, LEARNER, "/api/position?wait=100"),
                     "only 1 of the 2 required acceptors told this learner what they accepted");
+            expect("GET /api/values 503", get(cluster, LEARNER, "/api/values?linearizable=true"),
+                    "only 1 of the 2 required");
             expect("POST /api/erasures 503", json(cluster, LEARNER, ERASURES, ERASURE), "only 1 of the 2 required");
             expect("POST /api/retention 503", json(cluster, LEARNER, RETENTION, "{\"age\":\"unlimited\"}"),
                     "only 1 of the 2 required");
