@@ -46,6 +46,7 @@ open module synod.common {
     exports io.synod.proposer.pipeline to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.proposer.queue to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.proposer.setup to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.ownership to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.codec to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.entry to synod.client, synod.embedded, synod.node, synod.storage;

@@ -14,4 +14,8 @@ public record ConsumerStatus(
                 + " or not counted yet", optional = true) @Nullable Long valuesBehind,
         @JsonDoc("Whether this learner still has its position") boolean retained,
         @JsonDoc(value = "How much of this learner's retention lies after its position, by the nearest limit. At"
-                + " 1 it is dropped", keywords = "'minimum':0,'maximum':1") double retentionUsed) {}
+                + " 1 it is dropped", keywords = "'minimum':0,'maximum':1") double retentionUsed,
+        @JsonDoc("Who holds its lease; absent if nobody does") @OmitsNull @Nullable String owner,
+        @JsonDoc("Absent before the first claim or reset") @OmitsNull @Nullable Long epoch,
+        @OmitsNull @Nullable ConsumerFailure failure,
+        @JsonDoc("How many values it has parked; absent if none") @OmitsNull @Nullable Integer parked) {}

@@ -37,6 +37,10 @@ public enum ProblemType {
     NOT_SUBMITTED("Certainly not submitted"),
     UNKNOWN("The outcome is unknown"),
 
+    // These types concern the ownership of a consumer.
+    OWNED("The consumer has another owner"),
+    FENCED("The epoch has ended"),
+
     // These types concern the delivered log.
     OTHER_LOG("Another log"),
     GONE("Not retained any more"),

@@ -8,6 +8,7 @@ import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.output.ReadIndex;
 import io.synod.learner.output.TrimOutcome;
 import io.synod.learner.relay.Relay;
+import io.synod.learner.session.ConsumerLeases;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.learner.setup.LearnerSettings;
@@ -84,6 +85,7 @@ public final class Learner implements Role {
     private final RetentionRequests retentionRequests;
     private final AcceptorLeftovers leftovers;
     private final ErasureCompletion completion;
+    private final ConsumerLeases leases = new ConsumerLeases();
 
     /** Passes on to the reports and the trim requests what {@link Decisions} finds out. */
     private final class Events implements Decisions.Listener {
@@ -476,6 +478,7 @@ public final class Learner implements Role {
         }
         decisions.serveReads(nowNanos, effects);
         relay.onRound(nowNanos, effects);
+        leases.onRound(logState().sessions().streams(), nowNanos);
         reports.onRound(logId(), status.held(), delivery.state(), nowNanos, effects);
         trim.onRound(logId(), delivered(), nowNanos, effects);
         erasureRequests.onRound(nowNanos, effects);
@@ -518,6 +521,11 @@ public final class Learner implements Role {
     /** Returns what relays the values of applications that are connected by URL. */
     public Relay relay() {
         return relay;
+    }
+
+    /** Returns the leases of consumers, which only the event loop's thread may read. */
+    public ConsumerLeases leases() {
+        return leases;
     }
 
     /** Returns the log's state, which only the event loop's thread may read. */

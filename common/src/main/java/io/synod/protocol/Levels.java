@@ -30,6 +30,9 @@ public record Levels(int lowest, int highest) {
     /** The level from which learners relay the values of applications that are connected by URL (rule U1). */
     public static final int RELAYING = RETENTION;
 
+    /** From this level on, a consumer can have an owner. */
+    public static final int OWNERSHIP = RETENTION;
+
     /**
      * The highest level that is spoken to and by clients. Higher levels add bytes only among members, so raising the
      * level beyond this one locks out no application (rule M26).

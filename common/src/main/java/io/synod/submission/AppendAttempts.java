@@ -2,8 +2,10 @@ package io.synod.submission;
 
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.FencedMoves;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.role.Deterministic;
 import io.synod.submission.outcome.AppendOutcome;
@@ -128,9 +130,12 @@ final class AppendAttempts {
         }
         for (int i = 0; i < append.moves().size(); i++) {
             AtomicAppend.Move move = append.moves().get(i);
-            if (!findings.consumers().get(i).equals(move.from())) {
-                conflicts.add(
-                        new AppendOutcome.Conflict(true, move.consumer(), move.from(), findings.consumers().get(i)));
+            long fence = findings.fences().get(i);
+            LogPosition found = findings.consumers().get(i);
+            LogPosition actual = found.equals(FencedMoves.stamp(fence, move.from())) ? move.from() : found;
+            boolean isFenced = fence != move.fromEpoch();
+            if (isFenced || !actual.equals(move.from())) {
+                conflicts.add(new AppendOutcome.Conflict(true, move.consumer(), move.from(), actual, isFenced));
             }
         }
         return conflicts;
@@ -154,7 +159,7 @@ final class AppendAttempts {
             }
             conditions.add(new AtomicAppend.Condition(condition.stream(), finding.position()));
         }
-        long added = append.moves().stream()
+        long added = FencedMoves.encode(append.moves()).stream()
                 .mapToLong(move -> (move.to().isNowhere() ? 0 : 1) - (move.from().isNowhere() ? 0 : 1)).sum();
         if (findings.consumerCount() + added > StreamLimits.CONSUMERS_MAX) {
             end(attempt, new Impossible(Obstacle.TOO_MANY_CONSUMERS,

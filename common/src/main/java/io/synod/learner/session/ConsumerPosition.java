@@ -13,9 +13,4 @@ public record ConsumerPosition(String name, LogPosition position, long movedMill
 
     /** The name prefix of the consumers in which {@code synod import} keeps its progress. */
     public static final String OF_IMPORTS = "synod-import/";
-
-    /** Returns whether the position only holds a number of an import. Such a consumer reads nothing, and never lags. */
-    public boolean isOfImport() {
-        return name.startsWith(OF_IMPORTS);
-    }
 }

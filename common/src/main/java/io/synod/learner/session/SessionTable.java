@@ -330,9 +330,8 @@ public final class SessionTable implements OpenSessions.Turns {
             verdicts.add(single.session(), single.firstNumber(),
                     new AppendVerdicts.Verdict(new LogPosition(instance, index), holds));
         }
-        if (rules.moves(holds)) {
-            append.moves().forEach(move -> table
-                    .move(new ConsumerPosition(move.consumer(), move.to(), LogEntry.Timestamp.of(applied))));
+        if (rules.moves(holds) && !append.moves().isEmpty()) {
+            table.move(append, LogEntry.Timestamp.of(applied), level);
         }
         int count = holds ? rules.valuesDelivered(append.values().size(), limits.windowMax()) : 0;
         append.values().subList(0, count)

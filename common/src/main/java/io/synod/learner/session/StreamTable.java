@@ -3,9 +3,11 @@ package io.synod.learner.session;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.protocol.BitMixer;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.FencedMoves;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamLimits;
 import java.util.Collection;
@@ -31,6 +33,7 @@ public final class StreamTable {
     private final LinkedHashMap<Long, LogPosition> ends = new LinkedHashMap<>();
 
     private final TreeMap<String, ConsumerPosition> consumers = new TreeMap<>();
+    private final OwnershipTable ownerships = new OwnershipTable();
     private LogPosition floor;
 
     /** The sum of the hashes of all entries in {@link #ends} and {@link #consumers}. */
@@ -86,8 +89,19 @@ public final class StreamTable {
         return ends;
     }
 
+    /** Returns the consumers as protocol level 4 has them: an owned one has a {@linkplain FencedMoves stamp}. */
     public Collection<ConsumerPosition> consumers() {
         return consumers.values();
+    }
+
+    public OwnershipTable ownerships() {
+        return ownerships;
+    }
+
+    /** Returns the state of a consumer, which need not exist. */
+    public ConsumerState stateOf(String consumer) {
+        return ownerships
+                .stateOf(consumers.getOrDefault(consumer, new ConsumerPosition(consumer, LogPosition.NOWHERE, 0)));
     }
 
     /** Returns a consumer's position; {@link LogPosition#NOWHERE} if no consumer has that name. */
@@ -138,13 +152,26 @@ public final class StreamTable {
             }
         }
         int count = consumers.size();
-        for (AtomicAppend.Move move : append.moves()) {
+        for (AtomicAppend.Move move : FencedMoves.encode(append.moves())) {
             if (!positionOf(move.consumer()).equals(move.from())) {
                 return false;
             }
             count += (move.to().isNowhere() ? 0 : 1) - (move.from().isNowhere() ? 0 : 1);
         }
         return count <= StreamLimits.CONSUMERS_MAX;
+    }
+
+    /** Applies the moves of a successful append, at the time and the protocol level of its instance. */
+    void move(AtomicAppend append, long millis, int level) {
+        for (AtomicAppend.Move move : append.moves()) {
+            ConsumerPosition before = consumers.get(move.consumer());
+            boolean onlyFences = move.fromEpoch() != move.toEpoch() && move.from().equals(move.to());
+            move(new ConsumerPosition(move.consumer(), FencedMoves.stamp(move.toEpoch(), move.to()),
+                    before != null && onlyFences ? before.movedMillis() : millis));
+        }
+        if (level >= Levels.OWNERSHIP) {
+            ownerships.apply(append, millis, this::positionOf);
+        }
     }
 
     /** Stores a consumer's position, or deletes the consumer if the position is {@link LogPosition#NOWHERE}. */

@@ -2,7 +2,7 @@ package io.synod.learner.state;
 
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.ValueRun;
-import io.synod.learner.session.ConsumerPosition;
+import io.synod.learner.session.ConsumerState;
 import io.synod.learner.session.RememberedKeys;
 import io.synod.learner.session.SessionTable;
 import io.synod.learner.session.StreamTable;
@@ -188,9 +188,20 @@ public final class LogState {
     }
 
     /** Returns the consumers, sorted by name. */
-    public List<ConsumerPosition> consumers() {
+    public List<ConsumerState> consumers() {
         StreamTable streams = sessions.streams();
-        return streams == null ? List.of() : List.copyOf(streams.consumers());
+        return streams == null ? List.of() : streams.consumers().stream().map(one -> consumer(one.name())).toList();
+    }
+
+    /** Returns the state of a consumer, which need not exist. */
+    public ConsumerState consumer(String name) {
+        StreamTable streams = sessions.streams();
+        return streams == null ? ConsumerState.unknown(name) : streams.stateOf(name);
+    }
+
+    public int consumerCount() {
+        StreamTable streams = sessions.streams();
+        return streams == null ? 0 : streams.consumers().size();
     }
 
     /** Returns what this state of a log knows about a replicated object; null below protocol level 4. */
@@ -204,8 +215,8 @@ public final class LogState {
     }
 
     /**
-     * Returns a snapshot for libraries, which see at most protocol level 4. It lacks the policy of retention, which
-     * affects neither the values nor the hashes.
+     * Returns a snapshot for libraries, which see at most protocol level 4. It lacks the policy of retention and the
+     * owners of consumers, which affect neither the values nor the hashes.
      */
     public LearnerSnapshot snapshotForClients(LogId logId) {
         ProtocolLevels shown = new ProtocolLevels(Math.min(level.present(), Levels.BOUND),

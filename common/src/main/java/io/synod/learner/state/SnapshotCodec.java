@@ -57,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  *   in format 5, and from format 6 on if it has streams:
  *     floor (12)
  *     consumers: count (4), each: length of the name (1), name, position (12), time of the last move (8)
+ *     only in format 7: the owners of consumers, as {@code docs/wire-format.md} lays them out
  *     streams, least recently written first: count (4), each: hash (8), last position (12)
  * </pre>
  */
@@ -197,12 +198,12 @@ final class SnapshotCodec {
     }
 
     static int streamsHeadLengthMax(StreamTable streams) {
-        return LogPosition.BYTES + 2 * Integer.BYTES
+        return LogPosition.BYTES + 2 * Integer.BYTES + streams.ownerships().lengthMax()
                 + streams.consumers().size() * (CONSUMER_BYTES_MIN + StreamLimits.NAME_BYTES_MAX);
     }
 
     /** Writes the floor and the consumers of a {@link StreamTable}, and the number of streams that follow. */
-    static void writeHead(StreamTable streams, ByteBuffer out) {
+    static void writeHead(StreamTable streams, boolean withOwners, ByteBuffer out) {
         streams.floor().writeTo(out);
         out.putInt(streams.consumers().size());
         for (ConsumerPosition consumer : streams.consumers()) {
@@ -211,15 +212,21 @@ final class SnapshotCodec {
             consumer.position().writeTo(out);
             out.putLong(consumer.movedMillis());
         }
+        if (withOwners) {
+            streams.ownerships().writeTo(out);
+        }
         out.putInt(streams.ends().size());
     }
 
-    private static StreamTable streams(ByteBuffer in, SessionLimits limits, LearnerRules rules) {
-        StreamTable streams = new StreamTable(rules.restoredFloor(LogPosition.read(in)), limits, rules);
+    private static StreamTable streams(ByteBuffer in, Head head, LearnerRules rules) {
+        StreamTable streams = new StreamTable(rules.restoredFloor(LogPosition.read(in)), head.limits(), rules);
         for (int left = count(in, CONSUMER_BYTES_MIN, StreamLimits.CONSUMERS_MAX); left > 0; left--) {
             byte[] name = new byte[Byte.toUnsignedInt(in.get())];
             in.get(name);
             streams.move(new ConsumerPosition(Bytes.wrap(name).utf8(), LogPosition.read(in), in.getLong()));
+        }
+        if (head.format() >= FORMAT_WITH_RETENTION) {
+            streams.ownerships().readFrom(in);
         }
         for (int left = count(in, STREAM_BYTES, streams.capacity()); left > 0; left--) {
             streams.end(in.getLong(), LogPosition.read(in));
@@ -246,7 +253,7 @@ final class SnapshotCodec {
             for (int left = count(in, KEY_BYTES, limits.keysMax()); left > 0; left--) {
                 keys.add(new Remembered(digest(in), digest(in), in.getLong(), in.getInt(), in.getLong()));
             }
-            StreamTable streams = head.hasStreams() ? streams(in, limits, rules) : null;
+            StreamTable streams = head.hasStreams() ? streams(in, head, rules) : null;
             if (in.hasRemaining()) {
                 throw new IllegalArgumentException("a snapshot with " + in.remaining() + " bytes too many");
             }

@@ -33,6 +33,7 @@ public final class SnapshotWriter {
     private final Iterator<Session> sessions;
     private final Iterator<Remembered> keys;
     private final int keyCount;
+    private final boolean withOwners;
     /** A small state gets a small part, since the snapshot stays on the heap until the store has committed it. */
     private final int partBytes;
     private ByteBuffer out;
@@ -50,6 +51,7 @@ public final class SnapshotWriter {
         keys = table.keys().all().iterator();
         keyCount = table.keys().size();
         streams = table.streams();
+        withOwners = retention.isInLog();
         partBytes = (int) Math.min(PART_BYTES, SnapshotCodec.lengthMax(objects, hash, table));
         out = ByteBuffer.allocate(SnapshotCodec.headLength(objects, hash));
         SnapshotCodec.writeHead(level, objects, lastErasure, retention, values, hash, table, out);
@@ -98,7 +100,7 @@ public final class SnapshotWriter {
         StreamTable table = streams;
         if (table != null) {
             int length = SnapshotCodec.streamsHeadLengthMax(table);
-            SnapshotCodec.writeHead(table, roomFor(length));
+            SnapshotCodec.writeHead(table, withOwners, roomFor(length));
             ends = table.ends().entrySet().iterator();
             streams = null;
             return length;

@@ -5,6 +5,7 @@ import io.synod.protocol.LogPosition;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -16,8 +17,16 @@ import java.util.List;
  * @param consumers for each move, the present position of its consumer; {@link LogPosition#NOWHERE} if the consumer
  *     does not exist
  * @param consumerCount how many consumers the log has; 0 if the append moves none
+ * @param fences for each move, the epoch that it must carry, or 0. If only the lack of that epoch fails a move,
+ *     {@code consumers} has the {@linkplain FencedMoves stamp}, so that a client of 0.4.0 sees a conflict too
  */
-public record AppendFindings(LogId log, List<Finding> conditions, List<LogPosition> consumers, int consumerCount) {
+public record AppendFindings(LogId log, List<Finding> conditions, List<LogPosition> consumers, int consumerCount,
+        List<Long> fences) {
+
+    /** Makes the findings about consumers that nobody owns. */
+    public AppendFindings(LogId log, List<Finding> conditions, List<LogPosition> consumers, int consumerCount) {
+        this(log, conditions, consumers, consumerCount, Collections.nCopies(consumers.size(), 0L));
+    }
 
     /** The result of checking one condition. The ordinals are used as wire codes. */
     public enum Kind {
@@ -39,14 +48,17 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<LogPositi
 
     @SuppressWarnings("EnumOrdinal") // the ordinals are the codes
     public byte[] toBytes() {
+        List<Long> written = fences.stream().anyMatch(fence -> fence != 0) ? fences : List.of();
         ByteBuffer out =
                 ByteBuffer.allocate(Long.BYTES + 2 + Integer.BYTES + conditions.size() * (1 + LogPosition.BYTES)
-                        + consumers.size() * LogPosition.BYTES);
+                        + consumers.size() * LogPosition.BYTES + written.size() * Long.BYTES);
         out.putLong(log.value()).put((byte) conditions.size());
         conditions.forEach(finding -> finding.position.writeTo(out.put((byte) finding.kind.ordinal())));
         out.put((byte) consumers.size());
         consumers.forEach(position -> position.writeTo(out));
-        return out.putInt(consumerCount).array();
+        out.putInt(consumerCount);
+        written.forEach(out::putLong);
+        return out.array();
     }
 
     /**
@@ -67,7 +79,11 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<LogPositi
             for (int left = in.get(); left > 0; left--) {
                 consumers.add(LogPosition.read(in));
             }
-            return new AppendFindings(log, conditions, consumers, in.getInt());
+            int consumerCount = in.getInt();
+            boolean hasFences = in.hasRemaining();
+            List<Long> fences = new ArrayList<>();
+            consumers.forEach(unused -> fences.add(hasFences ? in.getLong() : 0));
+            return new AppendFindings(log, conditions, consumers, consumerCount, fences);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("the answer about an append is not understood", e);
         }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the mark of a {@link LabeledValue}, with kind 3;
  *   <li>the flag {@code hasKey} (1 byte);
  *   <li>the number of values (2 bytes), then each value as a length (4 bytes) and a labeled value;
- *   <li>the number of moves (1 byte), then each move as a name and two places;
+ *   <li>the number of moves (1 byte), then each move as a name and two places (see {@link FencedMoves});
  *   <li>the number of conditions (1 byte), then each condition as a name and a place.
  * </ol>
  *
@@ -52,8 +52,32 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
      *
      * @param from {@link LogPosition#NOWHERE} for a consumer that does not exist yet
      * @param to {@link LogPosition#NOWHERE} to delete the consumer
+     * @param fromEpoch the epoch by which the consumer must be fenced; 0 if it must not be fenced (rule W2)
+     * @param toEpoch the epoch by which the consumer is fenced afterwards. Only learners change it
      */
-    public record Move(String consumer, LogPosition from, LogPosition to) {}
+    public record Move(String consumer, LogPosition from, LogPosition to, long fromEpoch, long toEpoch) {
+
+        /** @throws IllegalArgumentException if an epoch is out of range */
+        public Move {
+            if (Math.min(fromEpoch, toEpoch) < 0 || Math.max(fromEpoch, toEpoch) > FencedMoves.EPOCH_MAX) {
+                throw new IllegalArgumentException("an epoch must be the number that a claim has given");
+            }
+        }
+
+        /** Makes a move of a consumer that nobody owns. */
+        public Move(String consumer, LogPosition from, LogPosition to) {
+            this(consumer, from, to, 0);
+        }
+
+        /** Makes a move by the owner of an epoch; 0 if nobody owns the consumer. */
+        public Move(String consumer, LogPosition from, LogPosition to, long epoch) {
+            this(consumer, from, to, epoch, epoch);
+        }
+
+        public boolean hasEpoch() {
+            return fromEpoch != 0 || toEpoch != 0;
+        }
+    }
 
     /**
      * Makes an append.
@@ -63,6 +87,8 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     public static AtomicAppend of(boolean hasKey, List<Value> values, List<Move> moves, List<Condition> conditions) {
         StreamLimits.requireAtMost(values.size(), StreamLimits.VALUES_AN_APPEND_MAX, "an append", "values");
         StreamLimits.requireAtMost(moves.size(), StreamLimits.MOVES_MAX, "an append", "moves of consumers");
+        StreamLimits.requireAtMost(FencedMoves.encode(moves).size(), StreamLimits.MOVES_MAX, "an append",
+                "moves, of which one with an epoch counts twice");
         StreamLimits.requireAtMost(conditions.size(), StreamLimits.CONDITIONS_MAX, "an append", "conditions");
         moves.forEach(move -> StreamLimits.name("consumer", move.consumer));
         conditions.forEach(condition -> StreamLimits.stream(condition.stream));
@@ -137,8 +163,9 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
     /** Encodes the append as the single value that is submitted. */
     public Bytes toBytes() {
-        List<Bytes> consumers = new ArrayList<>(moves.size());
-        moves.forEach(move -> consumers.add(Bytes.ofUtf8(move.consumer)));
+        List<Move> plain = FencedMoves.encode(moves);
+        List<Bytes> consumers = new ArrayList<>(plain.size());
+        plain.forEach(move -> consumers.add(Bytes.ofUtf8(move.consumer)));
         List<Bytes> streams = new ArrayList<>(conditions.size());
         conditions.forEach(condition -> streams.add(Bytes.ofUtf8(condition.stream)));
         ByteBuffer out = ByteBuffer.allocate(LabeledValue.MARK_BYTES + 1 + Short.BYTES + 2 + lengthOf(values, 0)
@@ -146,11 +173,11 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         LabeledValue.putMark(LabeledValue.KIND_APPEND, out).put((byte) (hasKey ? 1 : 0))
                 .putShort((short) values.size());
         values.forEach(value -> value.writeTo(out));
-        out.put((byte) moves.size());
-        for (int i = 0; i < moves.size(); i++) {
+        out.put((byte) plain.size());
+        for (int i = 0; i < plain.size(); i++) {
             consumers.get(i).writeTo(out.put((byte) consumers.get(i).length()));
-            moves.get(i).from.writeTo(out);
-            moves.get(i).to.writeTo(out);
+            plain.get(i).from.writeTo(out);
+            plain.get(i).to.writeTo(out);
         }
         out.put((byte) conditions.size());
         for (int i = 0; i < conditions.size(); i++) {
@@ -208,7 +235,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
                 conditions.add(new Condition(readName(in), readPlace(in)));
             }
             return in.hasRemaining() || movesOneTwice(moves) ? null
-                    : new AtomicAppend(hasKey, values, moves, conditions);
+                    : new AtomicAppend(hasKey, values, FencedMoves.decode(moves), conditions);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }
@@ -236,17 +263,24 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return count;
     }
 
-    private static LogPosition readPlace(ByteBuffer in) {
+    static LogPosition readPlace(ByteBuffer in) {
         LogPosition position = LogPosition.read(in);
         requireInALog(position);
         return position.isNowhere() ? LogPosition.NOWHERE : position;
+    }
+
+    /** Writes a name of at most 255 bytes, as {@link #readName} reads it. */
+    public static ByteBuffer writeName(String name, ByteBuffer out) {
+        Bytes bytes = Bytes.ofUtf8(name);
+        bytes.writeTo(out.put((byte) bytes.length()));
+        return out;
     }
 
     /**
      * Reads a name. The name must be valid UTF-8, so that encoding it again gives the same bytes. Snapshots rely on
      * that when they store the names of consumers.
      */
-    private static String readName(ByteBuffer in) {
+    public static String readName(ByteBuffer in) {
         byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
         in.get(bytes);
         String name = new String(bytes, StandardCharsets.UTF_8);

@@ -27,6 +27,15 @@ public final class StreamLimits {
     /** How many consumers a log may have (rule T8). */
     public static final int CONSUMERS_MAX = 4_096;
 
+    /** How many values one consumer may have parked, and all consumers of a log together. */
+    public static final int PARKED_A_CONSUMER_MAX = 1_000;
+    public static final int PARKED_MAX = 16_000;
+
+    /** The bounds and the default of a consumer's lease, in milliseconds. */
+    public static final int LEASE_MILLIS_MIN = 1_000;
+    public static final int LEASE_MILLIS_MAX = 3_600_000;
+    public static final int LEASE_MILLIS_DEFAULT = 10_000;
+
     /**
      * How many streams a learner remembers at most, each with the position of its last value. If the log's limit on
      * idempotency keys is lower, that limit applies instead (rule T5).

@@ -27,8 +27,14 @@ public sealed interface AppendOutcome {
      *
      * @param actual for a stream, the position of the stream's first value at or after {@code expected}. For a
      *     consumer, the consumer's position, or {@link LogPosition#NOWHERE} if the consumer does not exist
+     * @param isFenced whether the move lacks the epoch of the consumer's owner, or has an epoch that has ended
      */
-    record Conflict(boolean isOfConsumer, String name, LogPosition expected, LogPosition actual) {}
+    record Conflict(boolean isOfConsumer, String name, LogPosition expected, LogPosition actual, boolean isFenced) {
+
+        public Conflict(boolean isOfConsumer, String name, LogPosition expected, LogPosition actual) {
+            this(isOfConsumer, name, expected, actual, false);
+        }
+    }
 
     /**
      * The append could not be checked or carried out, for the reason in {@code obstacle}. The append is certainly not

@@ -204,7 +204,8 @@ class AppendsInTheLogTests {
     void t11AStoredSnapshotOfFormat5HasTableFloorAndConsumers() {
         state = LogState.of(new LearnerSnapshot(3, LearnerHarness.LOG, FORMAT_5));
         assertThat(snapshot().state()).isEqualTo(FORMAT_5);
-        assertThat(state.consumers()).containsExactly(new ConsumerPosition("c", READ, MILLIS));
+        assertThat(state.consumers()).map(one -> new ConsumerPosition(one.name(), one.position(), one.movedMillis()))
+                .containsExactly(new ConsumerPosition("c", READ, MILLIS));
         assertThat(decide(2, append(false, List.of(), unchanged("x", READ), "below the floor"))).isEmpty();
         assertThat(decide(3, append(false, List.of(), unchanged("z", new LogPosition(3, 2)), "changed"))).isEmpty();
         assertThat(decide(4, append(false, List.of(), unchanged("x", new LogPosition(3, 1)), "x")))

@@ -248,6 +248,11 @@ public final class Rights {
         }
     }
 
+    /** Requires a right to a consumer. */
+    public void requireConsumer(Access access, String name) {
+        require(access, Kind.CONSUMER, name);
+    }
+
     /** Requires a right to an object or a set of locks. */
     public void requireObject(Access access, String name) {
         if (!isLimited()) {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 public final class Api {
 
     public static final CallTable TABLE = new CallTable(
-            Stream.of(SubmitApi.ALL, ReadApi.ALL, ErasureApi.ALL, RetentionApi.ALL, CheckpointApi.ALL, OperatorApi.ALL,
-                    NodeApi.ALL, PeerApi.ALL, ConnectionApi.ALL).flatMap(List::stream).toList());
+            Stream.of(SubmitApi.ALL, ReadApi.ALL, ConsumerApi.ALL, ErasureApi.ALL, RetentionApi.ALL, CheckpointApi.ALL,
+                    OperatorApi.ALL, NodeApi.ALL, PeerApi.ALL, ConnectionApi.ALL).flatMap(List::stream).toList());
 
     private Api() {}
 }

@@ -60,7 +60,9 @@ public final class JsonSchemas {
     public record Move(@JsonDoc("1 to 255 bytes of UTF-8, without control characters") String consumer,
             @JsonDoc(value = "Where the consumer must be; null if it must not exist",
                     keywords = POSITION) @Nullable String from,
-            @JsonDoc(value = "Where it reads on; null deletes it", keywords = POSITION) @Nullable String to) {}
+            @JsonDoc(value = "Where it reads on; null deletes it", keywords = POSITION) @Nullable String to,
+            @JsonDoc("The epoch of the mover's claim; needed while the consumer has an owner") @OmitsNull
+            @Nullable Long epoch) {}
 
     /** A line of {@link ReadApi#VALUES}. */
     @JsonDoc(name = "StreamLine", value = "A line that is not empty", oneOf = {DeliveredValue.class, LastLine.class})

@@ -12,10 +12,12 @@ import io.synod.learner.state.LogState;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.CheckpointCalls;
+import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.LogStates;
 import io.synod.node.learner.call.LogSummaries;
+import io.synod.node.learner.call.OwnAppends;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
@@ -80,6 +82,7 @@ public final class LearnerPart implements RolePart {
     private final Relays relays;
     private final StreamIndex index;
     private final Consumers consumers;
+    private final ConsumerCalls consumerCalls;
     private final LogSummaries summaries;
     private final Trims trims;
     private final ErasureCalls erasures;
@@ -144,6 +147,8 @@ public final class LearnerPart implements RolePart {
         this.retentionCalls = new RetentionCalls(onDisk, loop, log, scheduler, isUpgraded, isAdded,
                 () -> host.memberships().get().newest().layout().learners() > 1);
         this.consumers = new Consumers(role, loop, log, index, kept, scheduler);
+        this.consumerCalls = new ConsumerCalls(consumers,
+                new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);
         this.summaries = new LogSummaries(consumers, log, store, index, kept, onDisk);
         TrimRequests trimRequests = new TrimRequests(role, scheduler);
         this.trims = new Trims(loop, trimRequests, configuration.id(),
@@ -309,6 +314,10 @@ public final class LearnerPart implements RolePart {
 
     public Consumers consumers() {
         return consumers;
+    }
+
+    public ConsumerCalls consumerCalls() {
+        return consumerCalls;
     }
 
     public StreamIndex index() {

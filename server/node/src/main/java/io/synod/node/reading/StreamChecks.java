@@ -2,10 +2,11 @@ package io.synod.node.reading;
 
 import io.synod.answer.ProblemType;
 import io.synod.cluster.http.HttpStreamCalls;
-import io.synod.learner.session.ConsumerPosition;
+import io.synod.learner.session.ConsumerState;
 import io.synod.learner.state.LogState;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.index.StreamIndex;
@@ -14,6 +15,7 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
+import io.synod.ownership.OwnerCalls;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
@@ -21,6 +23,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.FencedMoves;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.StreamCalls;
@@ -53,6 +56,7 @@ public final class StreamChecks {
     private final DeliveredLog log;
     private final StreamIndex index;
     private final Consumers consumers;
+    private final ConsumerCalls consumerCalls;
     private final ReadIndexes readIndexes;
     private final Scheduler scheduler;
 
@@ -61,6 +65,7 @@ public final class StreamChecks {
         this.log = learner.log();
         this.index = learner.index();
         this.consumers = learner.consumers();
+        this.consumerCalls = learner.consumerCalls();
         this.readIndexes = learner.readIndexes();
     }
 
@@ -128,12 +133,31 @@ public final class StreamChecks {
                     + " lies beyond the end of the log, which is " + end + ":0; use the position that a read gave");
         }
         long endNanos = scheduler.nanoTime() + SEARCH_NANOS;
-        List<ConsumerPosition> all = append.moves().isEmpty() ? List.of() : consumers.ask(LogState::consumers);
-        return new AppendFindings(log.logId(),
-                append.conditions().stream().map(condition -> search(condition, endNanos)).toList(),
-                append.moves().stream().map(move -> all.stream().filter(one -> one.name().equals(move.consumer()))
-                        .map(ConsumerPosition::position).findAny().orElse(LogPosition.NOWHERE)).toList(),
-                all.size());
+        LogId own = log.logId();
+        List<AppendFindings.Finding> conditions =
+                append.conditions().stream().map(condition -> search(condition, endNanos)).toList();
+        if (append.moves().isEmpty()) {
+            return new AppendFindings(own, conditions, List.of(), 0);
+        }
+        for (AtomicAppend.Move move : append.moves()) {
+            if (!move.hasEpoch() && !isQuestion(move) && consumers.see(move.consumer()).state().fence() != 0) {
+                var unused = consumerCalls.run(move.consumer(), OwnerCalls.expire());
+            }
+        }
+        return consumers.ask(state -> new AppendFindings(own, conditions,
+                append.moves().stream().map(move -> found(move, state.consumer(move.consumer()))).toList(),
+                state.consumerCount(),
+                append.moves().stream().map(move -> state.consumer(move.consumer()).fence()).toList()));
+    }
+
+    /** A move from nowhere to nowhere is how a client asks for a position, and that question gets the true one. */
+    private static boolean isQuestion(AtomicAppend.Move move) {
+        return move.from().isNowhere() && move.to().isNowhere();
+    }
+
+    private static LogPosition found(AtomicAppend.Move move, ConsumerState consumer) {
+        boolean lacksOnlyTheEpoch = !move.hasEpoch() && !isQuestion(move) && consumer.position().equals(move.from());
+        return FencedMoves.stamp(lacksOnlyTheEpoch ? consumer.fence() : 0, consumer.position());
     }
 
     /**

@@ -17,15 +17,21 @@ public final class AppendProblems {
     public static ProblemException of(AppendOutcome.Conflicting conflicting) {
         List<Map<String, @Nullable String>> conflicts =
                 conflicting.conflicts().stream().map(AppendProblems::members).toList();
-        return ProblemException.conflict(ProblemType.CONFLICT,
+        ProblemException problem = ProblemException.conflict(ProblemType.CONFLICT,
                 conflicting.conflicts().stream().map(AppendProblems::sentence).collect(Collectors.joining(" "))
                         + " Nothing of the append is in the log; read again, and decide anew.")
                 .with("logId", conflicting.log().toString()).with("conflicts", conflicts);
+        return conflicting.conflicts().stream().anyMatch(AppendOutcome.Conflict::isFenced)
+                ? problem.with("fenced", true) : problem;
     }
 
     private static String sentence(AppendOutcome.Conflict conflict) {
         if (!conflict.isOfConsumer()) {
             return "The stream '" + conflict.name() + "' has a value at " + conflict.actual() + ".";
+        }
+        if (conflict.isFenced()) {
+            return "The consumer '" + conflict.name() + "' has another owner, or the move's epoch has ended;"
+                    + " POST /api/consumers/reset moves it all the same.";
         }
         return "The consumer '" + conflict.name() + "' "
                 + (conflict.actual().isNowhere() ? "does not exist." : "is at " + conflict.actual() + ".");

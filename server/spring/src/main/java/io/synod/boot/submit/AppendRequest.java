@@ -85,10 +85,15 @@ public record AppendRequest(List<AtomicAppend.Value> values, List<AtomicAppend.M
     }
 
     private static AtomicAppend.Move move(JsonNode json) {
-        requireObject(json, "a move", "consumer", "from", "to");
+        requireObject(json, "a move", "consumer", "from", "to", "epoch");
+        JsonNode epoch = json.path("epoch");
+        boolean hasEpoch = json.hasNonNull("epoch");
+        if (hasEpoch && !(epoch.isIntegralNumber() && epoch.canConvertToLong())) {
+            throw new IllegalArgumentException("epoch must be the number that a claim has given");
+        }
         return new AtomicAppend.Move(text(json, "consumer"),
                 json.path("from").isNull() ? LogPosition.NOWHERE : place(json, "from"),
-                json.path("to").isNull() ? LogPosition.NOWHERE : place(json, "to"));
+                json.path("to").isNull() ? LogPosition.NOWHERE : place(json, "to"), hasEpoch ? epoch.asLong() : 0);
     }
 
     private static LogPosition place(JsonNode json, String name) {

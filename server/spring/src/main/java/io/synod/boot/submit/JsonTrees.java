@@ -30,7 +30,8 @@ public final class JsonTrees {
             case START_ARRAY -> array(json);
             case VALUE_STRING -> NODES.stringNode(json.getString());
             case VALUE_NULL -> NODES.nullNode();
-            // No member of a submission takes a number or a truth value, so such a node is only ever refused.
+            case VALUE_NUMBER_INT -> NODES.numberNode(json.getBigIntegerValue());
+            // No member of a submission takes a fraction or a truth value, so such a node is only ever refused.
             default -> NODES.pojoNode(json.getString());
         };
     }

@@ -1,26 +1,34 @@
 package io.synod.node.learner.call;
 
+import io.synod.answer.ConsumerFailure;
 import io.synod.answer.ConsumerList;
+import io.synod.answer.ConsumerOwnership;
 import io.synod.answer.ConsumerStatus;
 import io.synod.answer.ProblemType;
 import io.synod.learner.Learner;
-import io.synod.learner.session.ConsumerPosition;
+import io.synod.learner.session.ConsumerState;
+import io.synod.learner.session.StreamTable;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.problem.ProblemException;
+import io.synod.ownership.ConsumerCall;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.ConsumerFault;
 import io.synod.retention.Retention;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Says where the consumers of the log are, and how far each is behind. Thread-safe. */
 public final class Consumers {
@@ -44,9 +52,38 @@ public final class Consumers {
 
     /** Asks the log's state on the loop. */
     public <T> T ask(Function<LogState, T> question) throws InterruptedException {
+        return onLoop(nowNanos -> question.apply(learner.logState()));
+    }
+
+    /** Returns what this learner knows about a consumer now. */
+    public ConsumerCall.Seen see(String name) throws InterruptedException {
+        return onLoop(nowNanos -> seen(learner.logState().consumer(name), nowNanos));
+    }
+
+    private ConsumerCall.Seen seen(ConsumerState state, long nowNanos) {
+        return new ConsumerCall.Seen(state, learner.leases().isLeased(state, nowNanos),
+                learner.logState().consumerCount());
+    }
+
+    /**
+     * Refuses a reader whose epoch has ended. Call it after reading values and before sending them (rule W4).
+     *
+     * @throws ProblemException of the type {@code FENCED}
+     */
+    public void requireEpoch(String name, long epoch) throws InterruptedException {
+        boolean hasEnded = ask(state -> {
+            StreamTable streams = state.sessions().streams();
+            return streams != null && streams.ownerships().epochOf(name) > epoch;
+        });
+        if (hasEnded) {
+            throw ProblemException.conflict(ProblemType.FENCED,
+                    "the epoch " + epoch + " of the consumer '" + name + "' has ended; claim it again");
+        }
+    }
+
+    private <T> T onLoop(LongFunction<T> question) throws InterruptedException {
         try {
-            return scheduler.await(loop.call((now, effects) -> question.apply(learner.logState())),
-                    TimeUnit.SECONDS.toNanos(5));
+            return scheduler.await(loop.call((now, effects) -> question.apply(now)), TimeUnit.SECONDS.toNanos(5));
         } catch (ExecutionException | TimeoutException | LoopUnavailableException e) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "the learner does not answer: " + e.getMessage());
@@ -60,14 +97,58 @@ public final class Consumers {
      * @throws ProblemException if the learner has stopped
      */
     public ConsumerList list() throws InterruptedException {
-        return new ConsumerList(log.logId().toString(), ask(LogState::consumers).stream().map(this::describe).toList());
+        List<ConsumerCall.Seen> all =
+                onLoop(nowNanos -> learner.logState().consumers().stream().map(one -> seen(one, nowNanos)).toList());
+        return new ConsumerList(log.logId().toString(), all.stream().map(this::describe).toList());
     }
 
-    private ConsumerStatus describe(ConsumerPosition consumer) {
-        LogPosition position = consumer.position();
-        String movedAt = consumer.movedMillis() == 0 ? null : Instant.ofEpochMilli(consumer.movedMillis()).toString();
+    ConsumerOwnership ownershipOf(ConsumerCall.Seen seen) {
+        ConsumerState state = seen.state();
+        ConsumerState.Owner owner = seen.isLeased() ? state.owner() : null;
+        return new ConsumerOwnership(log.logId().toString(), state.name(), told(state.position()),
+                owner == null ? null : owner.name(), owner == null ? null : owner.leaseMillis(), state.epoch(),
+                state.generation(), told(state.origin()), told(state.skipped()), failureOf(state),
+                state.parked().stream().map(Consumers::parkedValue).toList());
+    }
+
+    private static ConsumerOwnership.ParkedValue parkedValue(ConsumerState.Parked parked) {
+        ConsumerFault fault = parked.fault();
+        return new ConsumerOwnership.ParkedValue(fault.position().toString(), told(fault.stream()), told(fault.error()),
+                fault.attempts(), timeOf(parked.millis()), parked.isDue());
+    }
+
+    private static @Nullable ConsumerFailure failureOf(ConsumerState state) {
+        ConsumerState.Failure failure = state.failure();
+        if (failure == null) {
+            return null;
+        }
+        ConsumerFault fault = failure.fault();
+        return new ConsumerFailure(!failure.isOver(), fault.isHung(), told(fault.position()), told(fault.stream()),
+                told(fault.error()), null, fault.attempts(), timeOf(failure.sinceMillis()));
+    }
+
+    private static @Nullable String told(LogPosition position) {
+        return position.isNowhere() ? null : position.toString();
+    }
+
+    private static @Nullable String told(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    private static @Nullable String timeOf(long millis) {
+        return millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
+    }
+
+    private ConsumerStatus describe(ConsumerCall.Seen seen) {
+        ConsumerState consumer = seen.state();
+        ConsumerState.Owner owner = seen.isLeased() ? consumer.owner() : null;
+        // An owner that has stored no position yet reads from the earliest value.
+        LogPosition position =
+                consumer.position().isNowhere() ? LogPosition.atStartOf(log.first()) : consumer.position();
+        String movedAt = timeOf(consumer.movedMillis());
         if (consumer.isOfImport()) {
-            return new ConsumerStatus(consumer.name(), position.toString(), movedAt, 0, 0L, true, 0);
+            return new ConsumerStatus(consumer.name(), position.toString(), movedAt, 0, 0L, true, 0, null, null, null,
+                    null);
         }
         boolean retained = position.instance() >= log.first();
         long instances = Math.max(0, log.last() + 1 - position.instance());
@@ -81,6 +162,8 @@ public final class Consumers {
             used = Math.max(used, (double) (scheduler.currentTimeMillis() - millis) / limits.ageMillisMax());
         }
         return new ConsumerStatus(consumer.name(), position.toString(), movedAt,
-                instances, distance == null ? null : distance.values(), retained, retained ? Math.min(1, used) : 1);
+                instances, distance == null ? null : distance.values(), retained, retained ? Math.min(1, used) : 1,
+                owner == null ? null : owner.name(), consumer.epoch() == 0 ? null : consumer.epoch(),
+                failureOf(consumer), consumer.parked().isEmpty() ? null : consumer.parked().size());
     }
 }

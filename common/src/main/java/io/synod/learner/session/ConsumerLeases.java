@@ -1,0 +1,53 @@
+package io.synod.learner.session;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Times the leases of consumers by one learner's monotonic clock (rule W3). A lease counts from when this learner has
+ * noticed its last renewal, which is never before the owner sent that renewal. It is no part of the log's state.
+ */
+public final class ConsumerLeases {
+
+    /** A search visits every owner, so it is not made for each of many renewals. */
+    private static final long SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private record Noticed(ConsumerState.Owner owner, long nanos) {}
+
+    private Map<String, Noticed> noticed = new LinkedHashMap<>();
+    private @Nullable OwnershipTable searched;
+    private long searchedCommands;
+    private long searchedNanos;
+
+    /** Notices the renewals that were delivered since the last search. */
+    @SuppressWarnings("ReferenceEquality") // a snapshot replaces the table
+    public void onRound(@Nullable StreamTable streams, long nowNanos) {
+        OwnershipTable table = streams == null ? null : streams.ownerships();
+        if (table != null && (table != searched
+                || table.commands() != searchedCommands && nowNanos - searchedNanos >= SEARCH_NANOS)) {
+            Map<String, Noticed> found = new LinkedHashMap<>();
+            table.forEachOwner((consumer, owner) -> found.put(consumer, notice(consumer, owner, nowNanos)));
+            noticed = found;
+            searched = table;
+            searchedCommands = table.commands();
+            searchedNanos = nowNanos;
+        }
+    }
+
+    /** Returns whether a consumer has an owner whose lease may still last. */
+    public boolean isLeased(ConsumerState consumer, long nowNanos) {
+        ConsumerState.Owner owner = consumer.owner();
+        return owner != null && nowNanos - notice(consumer.name(), owner, nowNanos).nanos < leaseNanos(owner);
+    }
+
+    private static long leaseNanos(ConsumerState.Owner owner) {
+        return TimeUnit.MILLISECONDS.toNanos(owner.leaseMillis());
+    }
+
+    private Noticed notice(String consumer, ConsumerState.Owner owner, long nowNanos) {
+        Noticed known = noticed.get(consumer);
+        return known != null && known.owner.equals(owner) ? known : new Noticed(owner, nowNanos);
+    }
+}

@@ -1,0 +1,73 @@
+package io.synod.ownership;
+
+import io.synod.answer.ProblemType;
+import io.synod.learner.session.ConsumerState;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.ConsumerCommand;
+import io.synod.protocol.stream.ConsumerFault;
+import io.synod.role.Deterministic;
+
+/** The calls that change a consumer whoever owns it (rules W5 and W6). */
+@Deterministic
+public final class OperatorCalls {
+
+    private OperatorCalls() {}
+
+    /** Creates or moves a consumer, or deletes it for {@link LogPosition#NOWHERE}. */
+    public static ConsumerCall reset(LogPosition position) {
+        return (seen, hasWritten) -> {
+            if (hasWritten) {
+                return new ConsumerCall.Done();
+            }
+            if (position.isNowhere() && !seen.state().exists()) {
+                return missing(seen);
+            }
+            return seen.lacksRoom() ? seen.noRoom()
+                    : seen.command(new ConsumerCommand.Reset(), seen.moveTo(position, 0));
+        };
+    }
+
+    /**
+     * Moves a consumer past the value at which it is stuck, or forgets a parked value. The caller names the value, so a
+     * repeated call skips no second one.
+     */
+    public static ConsumerCall skip(LogPosition value) {
+        return (seen, hasWritten) -> {
+            ConsumerState state = seen.state();
+            ConsumerFault fault = state.fault();
+            if (state.hasParked(value)) {
+                return seen.command(new ConsumerCommand.Unpark(0, value));
+            }
+            if (hasWritten || state.skipped().equals(value)) {
+                return new ConsumerCall.Done();
+            }
+            if (!state.exists()) {
+                return missing(seen);
+            }
+            if (fault == null || !fault.position().equals(value) || value.isBefore(state.position())) {
+                return seen.refusal(ProblemType.CONFLICT, "is not stuck at " + value + ", and has not parked it");
+            }
+            return seen.command(new ConsumerCommand.Skip(value),
+                    seen.moveTo(new LogPosition(value.instance(), value.index() + 1), 0));
+        };
+    }
+
+    /** Has the owner try a parked value again, or all of them for {@link LogPosition#NOWHERE}. */
+    public static ConsumerCall retry(LogPosition value) {
+        return (seen, hasWritten) -> {
+            ConsumerState state = seen.state();
+            if (hasWritten) {
+                return new ConsumerCall.Done();
+            }
+            if (value.isNowhere() ? !state.parked().isEmpty() : state.hasParked(value)) {
+                return seen.command(new ConsumerCommand.Retry(value));
+            }
+            return !state.exists() ? missing(seen) : seen.refusal(ProblemType.CONFLICT,
+                    "has parked no value" + (value.isNowhere() ? "" : " at " + value));
+        };
+    }
+
+    private static ConsumerCall.Step missing(ConsumerCall.Seen seen) {
+        return new ConsumerCall.Refuse(ProblemType.NOT_FOUND, "there is no consumer '" + seen.state().name() + "'");
+    }
+}

@@ -1,0 +1,116 @@
+package io.synod.node.api;
+
+import io.synod.answer.ConsumerOwnership;
+import io.synod.cluster.TimeGate;
+import io.synod.node.http.Request;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.StreamChecks;
+import io.synod.ownership.ConsumerCall;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.ConsumerFault;
+import io.synod.protocol.stream.StreamLimits;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the parameters of a call of {@link ConsumerApi}. A wrong one throws {@link ProblemException}. */
+record ConsumerRequest(Request request, LearnerPart learner) {
+
+    ConsumerOwnership run(ConsumerCall call) throws IOException, InterruptedException {
+        return learner.consumerCalls().run(consumer(), call);
+    }
+
+    String consumer() throws IOException {
+        return name("consumer", request.text("name"));
+    }
+
+    String owner() throws IOException {
+        return name("owner", request.text("owner"));
+    }
+
+    private static String name(String kind, String name) {
+        try {
+            StreamLimits.name(kind, name);
+            return name;
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    long epoch() throws IOException {
+        return request.number("epoch");
+    }
+
+    int leaseMillis() throws IOException {
+        int millis = Objects.requireNonNullElse(request.integer("leaseMillis"), StreamLimits.LEASE_MILLIS_DEFAULT);
+        if (millis < StreamLimits.LEASE_MILLIS_MIN || millis > StreamLimits.LEASE_MILLIS_MAX) {
+            throw ProblemException.badRequest("leaseMillis is '" + millis + "'; must be between "
+                    + StreamLimits.LEASE_MILLIS_MIN + " and " + StreamLimits.LEASE_MILLIS_MAX);
+        }
+        return millis;
+    }
+
+    /** Returns the position of a value; {@link LogPosition#NOWHERE} if an optional one is not given. */
+    LogPosition value() throws IOException, InterruptedException {
+        String text = request.find("position");
+        if (text == null) {
+            return LogPosition.NOWHERE;
+        }
+        LogPosition position = LogPosition.parse(text);
+        if (position == null || position.index() == Integer.MAX_VALUE) {
+            throw ProblemException.badRequest("position must be " + LogPosition.ALLOWED);
+        }
+        if (position.instance() > learner.log().last()) {
+            new StreamChecks(learner).awaitPresent();
+        }
+        return withinTheLog(position);
+    }
+
+    private LogPosition withinTheLog(LogPosition position) {
+        LogPosition end = LogPosition.atStartOf(learner.log().last() + 1);
+        if (end.isBefore(position)) {
+            throw ProblemException.badRequest("the position " + position + " lies beyond the end of the log, which is "
+                    + end + "; use the position that a read gave");
+        }
+        return position;
+    }
+
+    /** Returns the fault that an owner reports; null if it reports none. */
+    @Nullable
+    ConsumerFault faultIfAny() throws IOException, InterruptedException {
+        return request.text("error").isEmpty() && !request.flag("hung") ? null : fault();
+    }
+
+    ConsumerFault fault() throws IOException, InterruptedException {
+        try {
+            return new ConsumerFault(value(), request.text("stream"), request.text("error"), request.flag("hung"),
+                    Math.max(1, Objects.requireNonNullElse(request.integer("attempts"), 1)));
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns where a reset puts the consumer. */
+    LogPosition target() throws IOException, InterruptedException {
+        String text = request.text("from");
+        if (TimeGate.at(text) != null) {
+            request.rights().requireUnlimited("search the whole log for a time");
+        }
+        new StreamChecks(learner).awaitPresent();
+        DeliveredLog log = learner.log();
+        LogPosition position =
+                new ReadParameters(Map.of("from", new String[] {text}), "from").start(log, text).position();
+        ReadProblems.requireSameLog(log, request.find("log"), position);
+        long first = log.first();
+        if (position.instance() < first) {
+            throw ProblemException.gone(position + " is no longer retained; the log begins at " + first + ":0")
+                    .with("firstInstance", first);
+        }
+        return withinTheLog(position);
+    }
+}

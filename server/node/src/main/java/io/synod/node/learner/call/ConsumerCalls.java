@@ -1,0 +1,84 @@
+package io.synod.node.learner.call;
+
+import io.synod.answer.ConsumerOwnership;
+import io.synod.answer.ProblemType;
+import io.synod.node.problem.ProblemException;
+import io.synod.ownership.ConsumerCall;
+import io.synod.ownership.OwnerCalls;
+import io.synod.protocol.Levels;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.runtime.thread.Scheduler;
+import java.net.HttpURLConnection;
+import java.util.concurrent.TimeUnit;
+
+/** Takes the steps that a {@link ConsumerCall} decides, on the caller's thread. Thread-safe. */
+public final class ConsumerCalls {
+
+    /** An owner must have time left to renew its lease at another learner. */
+    private static final long CALL_MILLIS = 3_000;
+
+    private final Consumers consumers;
+    private final OwnAppends appends;
+    private final ReadIndexes readIndexes;
+    private final Scheduler scheduler;
+
+    public ConsumerCalls(Consumers consumers, OwnAppends appends, ReadIndexes readIndexes, Scheduler scheduler) {
+        this.consumers = consumers;
+        this.appends = appends;
+        this.readIndexes = readIndexes;
+        this.scheduler = scheduler;
+    }
+
+    /** Runs {@link OwnerCalls#claim}. */
+    public ConsumerOwnership claim(String consumer, String owner, int leaseMillis) throws InterruptedException {
+        return run(consumer, OwnerCalls.claim(owner, leaseMillis, appends.draw()));
+    }
+
+    /** Returns a consumer after all that was acknowledged before this call, at any protocol level. */
+    public ConsumerOwnership read(String consumer) throws InterruptedException {
+        return run(consumer, (seen, hasWritten) -> new ConsumerCall.Done());
+    }
+
+    /**
+     * Runs a call to its end, which takes 3 s at most.
+     *
+     * @throws ProblemException if the call is refused, or its outcome is unknown
+     */
+    public ConsumerOwnership run(String consumer, ConsumerCall call) throws InterruptedException {
+        long endNanos = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CALL_MILLIS);
+        var unused = readIndexes.await(CALL_MILLIS);
+        for (boolean hasWritten = false;;) {
+            ConsumerCall.Seen seen = consumers.see(consumer);
+            switch (call.next(seen, hasWritten)) {
+                case ConsumerCall.Done() -> {
+                    return consumers.ownershipOf(seen);
+                }
+                case ConsumerCall.Refuse(ProblemType type, String detail) -> throw type == ProblemType.NOT_FOUND
+                        ? ProblemException.notFound(type, detail) : ProblemException.conflict(type, detail);
+                case ConsumerCall.Submit(AtomicAppend append) -> hasWritten |= submit(append, endNanos);
+            }
+        }
+    }
+
+    private boolean submit(AtomicAppend append, long endNanos) throws InterruptedException {
+        int level = consumers.ask(state -> state.position() == 0 ? 0 : state.nextLevel());
+        if (level == 0) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "the log has not begun yet: no proposer has led");
+        }
+        if (level < Levels.OWNERSHIP) {
+            throw ProblemException.conflict(ProblemType.NOT_UPGRADED, "the log is at protocol level " + level
+                    + ", and consumers have owners from level " + Levels.OWNERSHIP + " on; run 'synod upgrade'");
+        }
+        return switch (scheduler.nanoTime() - endNanos < 0 ? appends.submit(append, endNanos)
+                : OwnAppends.Verdict.UNKNOWN) {
+            case HOLDS -> true;
+            case FAILS -> false;
+            case TOO_LARGE -> throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the change has "
+                    + append.toBytes().length() + " bytes, which is more than the cluster allows a value");
+            case UNKNOWN -> throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
+                    "this learner has not delivered the change within " + CALL_MILLIS
+                            + " ms. It may be decided, or may yet be; repeat the call.");
+        };
+    }
+}
