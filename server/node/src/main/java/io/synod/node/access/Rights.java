@@ -238,6 +238,9 @@ public final class Rights {
         for (String object : objects) {
             requireObject(Access.READ, object);
         }
+        for (String consumer : query.getOrDefault("consumer", new String[0])) {
+            requireConsumer(Access.READ, consumer);
+        }
     }
 
     /** Requires a right to a stream, or to all streams of a prefix if the text ends in an asterisk. */

@@ -35,6 +35,7 @@ public final class ConnectionApi {
                     .parameter(text(QUERY, "client", "Only the values of this session"))
                     .parameter(text(QUERY, "log", "The id of the log that the position is of"))
                     .parameter(flag(QUERY, "progress", "Also tell how far the log was searched"))
+                    .parameter(ReadApi.CONSUMER).parameter(ReadApi.EPOCH)
                     .limitedBy(request -> request.rights().requireRead(request.query()))
                     .handledBy(served -> request -> ChannelSubscription.start(request, served.subscribers(),
                             served.learner().log())),

@@ -112,7 +112,8 @@ final class PeerApi {
                 .parameter(text(QUERY, "from", "Where to begin"))
                 .parameter(integer(QUERY, "limit", "How many values at most"))
                 .parameter(texts("stream", "Only the values of these streams"))
-                .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG);
+                .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG)
+                .parameter(ReadApi.CONSUMER).parameter(ReadApi.EPOCH);
     }
 
     private static BinaryPages pages(ServedNode served) {

@@ -2,6 +2,7 @@ package io.synod.node.api;
 
 import static io.synod.answer.ProblemType.BAD_REQUEST;
 import static io.synod.answer.ProblemType.DAMAGED;
+import static io.synod.answer.ProblemType.FENCED;
 import static io.synod.answer.ProblemType.FOREIGN_ORIGIN;
 import static io.synod.answer.ProblemType.GONE;
 import static io.synod.answer.ProblemType.NOT_DELIVERED;
@@ -51,6 +52,12 @@ public final class ReadApi {
                     + " has all that was acknowledged anywhere before the request. The page confirms that with"
                     + " readIndex. Versions up to 0.4.0 refuse the parameter.");
 
+    static final Parameter CONSUMER = text(QUERY, "consumer", "The consumer whose owner reads; only with epoch.");
+    static final Parameter EPOCH = number(QUERY, "epoch",
+            "The epoch that the claim of that consumer has given. The read gets no value that was delivered after"
+                    + " the epoch has ended. Versions up to 0.4.0 refuse the parameter.")
+            .with("minimum", 1);
+
     public static final Call VALUES = new Call("GET", "/api/values", "readValues", "Read delivered values")
             .at(LEARNER).limitedBy(request -> request.rights().requireRead(request.query()))
             .describedAs("A page of the log, or with Accept: application/x-ndjson a line for each value: a range, or"
@@ -84,7 +91,7 @@ public final class ReadApi {
             .parameter(SESSION)
             .parameter(text(QUERY, "log", "The id of the log that the position is one of; another log is refused.")
                     .example("0a0b0c0d0e0f1011"))
-            .parameter(LINEARIZABLE)
+            .parameter(LINEARIZABLE).parameter(CONSUMER).parameter(EPOCH)
             .answer(200, "A page, or lines",
                     json(ValuePage.class,
                             "{'logId':'0a0b0c0d0e0f1011','values':[{'instance':42,'index':7,'session':'17/2',"
@@ -101,9 +108,9 @@ public final class ReadApi {
                     "pages of https://elsewhere.example may not do this here; paxos.learner.allowed-origins allows"
                             + " GET and POST to an origin",
                     FOREIGN_ORIGIN)
-            .problem(409, "The position is one of another log",
+            .problem(409, "The position is one of another log, or the epoch has ended",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 0000000000000001",
-                    OTHER_LOG)
+                    OTHER_LOG, FENCED)
             .problem(410, "The position is not retained any more",
                     "what was delivered at 4:0 is not retained any more; the first retained instance is 5; there is"
                             + " no checkpoint",
@@ -144,7 +151,7 @@ public final class ReadApi {
                             + " {\"next\":43,\"logId\":\"...\"} says that everything before that instance"
                             + " was sent.")
                     .with("default", false))
-            .parameter(NodeApi.TICKET)
+            .parameter(NodeApi.TICKET).parameter(CONSUMER).parameter(EPOCH)
             .webSocket(null, JsonSchemas.ValuesFrame.class)
             .problem(400, "A parameter is wrong, or not known, or the request is for no WebSocket",
                     "from is 'x'; must be an instance from 1, or an instance, a colon and an index, such as 42 or"
@@ -154,9 +161,9 @@ public final class ReadApi {
                     "pages of https://elsewhere.example may open no WebSocket here; paxos.learner.allowed-origins"
                             + " allows them",
                     FOREIGN_ORIGIN)
-            .problem(409, "Another log",
+            .problem(409, "Another log, or the epoch has ended",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 0000000000000001",
-                    OTHER_LOG)
+                    OTHER_LOG, FENCED)
             .problem(503, "As many are connected as may be",
                     "there are 4096 subscribers, and no more are taken (paxos.learner.subscribers-max)", OVERLOADED);
 

@@ -9,6 +9,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.log.ReadFence;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadParameters;
@@ -65,7 +66,8 @@ final class ValueLines {
             long limit,
             boolean follow,
             @Nullable SessionId client,
-            @Nullable String logId) {
+            @Nullable String logId,
+            ReadFence fence) {
 
         static Range of(ReadParameters given, DeliveredLog log) {
             boolean follow = given.flag("follow");
@@ -77,7 +79,8 @@ final class ValueLines {
                     given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
                     follow,
                     given.client(),
-                    given.log());
+                    given.log(),
+                    given.fence(log));
         }
     }
 
@@ -181,6 +184,9 @@ final class ValueLines {
                     LogPosition more = follower.await(position, writtenNanos + quietNanosMax - System.nanoTime());
                     requireSameLog();
                     end = ended(follower);
+                    if (end == null) {
+                        range.fence().admitDelivered();
+                    }
                     requireToken();
                     String paused = log.paused();
                     if (more == null && end == null && paused != null) {
@@ -229,6 +235,7 @@ final class ValueLines {
         @Override
         protected boolean wants(long instance, SessionId session) {
             requireSameLog();
+            range.fence().admit(instance);
             if (!isInAppend) {
                 requireToken();
             }

@@ -39,9 +39,8 @@ public final class ValueReads implements Handler {
     public void answer(Request request) throws IOException, InterruptedException {
         String accept = request.exchange().requestHeader("Accept");
         if (accept != null && accept.contains(ValueLines.MEDIA_TYPE)) {
-            ValueLines.Range range = ValueLines.Range.of(
-                    new ReadParameters(request.query(), "from", "stream", "to", "limit", "follow", "client", "log"),
-                    log);
+            ValueLines.Range range = ValueLines.Range.of(new ReadParameters(request.query(), "from", "stream", "to",
+                    "limit", "follow", "client", "log", "consumer", "epoch"), log);
             ReadProblems.requireSameLog(log, range.logId(), range.start().position());
             lines.write(range, request);
             return;

@@ -147,6 +147,7 @@ public final class LearnerPart implements RolePart {
         this.retentionCalls = new RetentionCalls(onDisk, loop, log, scheduler, isUpgraded, isAdded,
                 () -> host.memberships().get().newest().layout().learners() > 1);
         this.consumers = new Consumers(role, loop, log, index, kept, scheduler);
+        log.fenceBy(consumers::requireEpoch);
         this.consumerCalls = new ConsumerCalls(consumers,
                 new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);
         this.summaries = new LogSummaries(consumers, log, store, index, kept, onDisk);

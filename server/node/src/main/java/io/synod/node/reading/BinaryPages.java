@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.log.ReadFence;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -46,7 +47,8 @@ public final class BinaryPages {
      * @throws ProblemException if the query is wrong, or the page is not here
      */
     public byte[] page(Map<String, String[]> query, boolean hasReadIndex) throws InterruptedException {
-        ReadParameters given = new ReadParameters(query, "from", "limit", "stream", "order", "log");
+        ReadParameters given =
+                new ReadParameters(query, "from", "limit", "stream", "order", "log", "consumer", "epoch");
         if (!hasReadIndex || log.last() == 0) {
             checks.awaitPresent();
         }
@@ -60,7 +62,8 @@ public final class BinaryPages {
      * @throws ProblemException if the query is wrong, or the page is not here
      */
     public byte[] localPage(Map<String, String[]> query) throws InterruptedException {
-        ReadParameters given = new ReadParameters(query, "from", "limit", "stream", "order", "log", "seen", "seenIn");
+        ReadParameters given = new ReadParameters(query, "from", "limit", "stream", "order", "log", "seen", "seenIn",
+                "consumer", "epoch");
         long seen = given.number("seen", 1, 1, Long.MAX_VALUE);
         if (log.stopped() != null || log.paused() != null || log.hasFormerName()
                 || !log.logId().toString().equals(given.text("seenIn")) || !log.await(seen, LAG_NANOS_MAX)) {
@@ -84,12 +87,14 @@ public final class BinaryPages {
         ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
         ReadProblems.requireSameLog(log, given.log(), start.position());
         int limit = (int) given.number("limit", LIMIT_MAX, 1, LIMIT_MAX);
+        ReadFence fence = given.fence(log);
         long last = log.last();
         Gatherer values = new Gatherer();
         try {
             LogPosition next = backwards
                     ? LogSearch.readBackwards(log, start.position(), limit, BYTES_MAX, start.selection(), values)
                     : start.read(log, limit, BYTES_MAX, values);
+            fence.admitDelivered();
             ByteBuffer frame = Objects.requireNonNullElseGet(values.batch.take(),
                     () -> ByteBuffer.allocate(1 + Long.BYTES).putLong(1, log.logId().value()));
             long first = log.first();

@@ -4,12 +4,14 @@ import io.synod.cluster.TimeGate;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogTimes;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.log.ReadFence;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.log.SelectionSince;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.protocol.stream.StreamLimits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -138,6 +140,29 @@ public final class ReadParameters {
     @Nullable
     public String log() {
         return text("log");
+    }
+
+    /**
+     * {@code consumer} and {@code epoch}: returns the fence of the read.
+     *
+     * @throws ProblemException if they are wrong, or the epoch has ended already
+     */
+    public ReadFence fence(DeliveredLog log) {
+        String consumer = text("consumer");
+        long epoch = number("epoch", 0, 1, Long.MAX_VALUE);
+        if ((consumer == null) != (epoch == 0)) {
+            throw ProblemException.badRequest("consumer and epoch must be given together");
+        }
+        if (consumer != null) {
+            try {
+                StreamLimits.name("consumer", consumer);
+            } catch (IllegalArgumentException e) {
+                throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+            }
+        }
+        ReadFence fence = new ReadFence(log, Objects.requireNonNullElse(consumer, ""), epoch);
+        fence.admitDelivered();
+        return fence;
     }
 
     /** A number within bounds. */

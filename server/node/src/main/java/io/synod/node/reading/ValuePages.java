@@ -8,6 +8,7 @@ import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.log.ReadFence;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -62,8 +63,8 @@ public final class ValuePages {
      * @throws PositionGoneException if the page begins before what is retained
      */
     public ValuePage page(Map<String, String[]> query, Permit permit) throws InterruptedException {
-        ReadParameters given =
-                new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log", "linearizable");
+        ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log",
+                "linearizable", "consumer", "epoch");
         boolean backwards = given.isNewestFirst();
         if (backwards && (given.text("wait") != null || given.client() != null)) {
             throw ProblemException.badRequest("order=newest takes neither wait nor client");
@@ -75,11 +76,13 @@ public final class ValuePages {
         ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
         Reader reader = new Reader(start, given.client(), limit, readIndex);
         ReadProblems.requireSameLog(log, given.log(), start.position());
+        ReadFence fence = given.fence(log);
         ValuePage page =
                 backwards ? pageBackwards(reader, permit)
                         : page(reader, Duration.ofMillis(waitMillis).toNanos(), permit);
         // The log may have become known while there was nothing to read.
         ReadProblems.requireSameLog(log, given.log(), start.position());
+        fence.admitDelivered();
         return page;
     }
 

@@ -88,6 +88,7 @@ public final class DeliveredLog {
     private volatile @Nullable Continuation continuation;
     private volatile boolean closing;
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
+    private volatile ReadFence.Epochs epochs = (consumer, epoch) -> {};
     private volatile StreamCache streamCache;
 
     /** Creates a log that is only in memory. */
@@ -117,6 +118,15 @@ public final class DeliveredLog {
     /** Has filtered reads use an index. */
     public void selectBy(Function<StreamFilter, Selection> index) {
         selections = index;
+    }
+
+    /** Sets the judge of the reads that carry a consumer's epoch. */
+    public void fenceBy(ReadFence.Epochs judge) {
+        epochs = judge;
+    }
+
+    ReadFence.Epochs epochs() {
+        return epochs;
     }
 
     /** Returns what selects the values of a filter for one reader; null selects all. */

@@ -163,6 +163,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                         ? delivered.read(position, VALUES_A_READ, BYTES_A_READ, subscription.start().selection(), this)
                         : subscription.start().read(delivered, VALUES_A_READ, BYTES_A_READ, this);
                 begun = true;
+                subscription.fence().admit(Math.min(position.instance(), delivered.last()));
             } catch (PositionGoneException e) {
                 frames.flush();
                 return SubscriptionEnd.gone(e);
@@ -172,7 +173,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                         .end("instance " + e.instance() + " is damaged here; another learner has it");
             } catch (ProblemException e) {
                 frames.flush();
-                return SubscriptionEnd.Kind.PAUSED.end(String.valueOf(e.getMessage()));
+                return SubscriptionEnd.refused(e);
             }
             instance = position.instance();
             values = sent;
@@ -237,6 +238,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     @Override
     public void accept(long valueInstance, int index, SessionId session, long number, Bytes value) {
         if (subscription.client() == null || subscription.client().equals(session)) {
+            subscription.fence().admit(valueInstance);
             frames.accept(valueInstance, index, session, number, value);
             sent++;
         }
@@ -245,6 +247,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     @Override
     public void acceptLabeled(long valueInstance, int index, SessionId session, long number, LabeledValue value) {
         if (subscription.client() == null || subscription.client().equals(session)) {
+            subscription.fence().admit(valueInstance);
             frames.acceptLabeled(valueInstance, index, session, number, value);
             sent++;
         }

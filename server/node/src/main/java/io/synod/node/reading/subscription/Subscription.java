@@ -3,6 +3,7 @@ package io.synod.node.reading.subscription;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.ObjectSelection;
+import io.synod.node.learner.log.ReadFence;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadParameters;
 import io.synod.protocol.SessionId;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress whether to say up to where everything was sent, when there is nothing more to send
  */
 public record Subscription(ReadParameters.Start start, @Nullable SessionId client, @Nullable String logId,
-        boolean progress) {
+        boolean progress, ReadFence fence) {
 
     /**
      * Reads the query; a ticket in it was taken before.
@@ -26,16 +27,17 @@ public record Subscription(ReadParameters.Start start, @Nullable SessionId clien
      * @throws ProblemException if something is not allowed
      */
     public static Subscription of(Map<String, String[]> query, DeliveredLog log) {
-        ReadParameters parameters = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket");
+        ReadParameters parameters = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket",
+                "consumer", "epoch");
         return new Subscription(parameters.start(log, "latest"), parameters.client(), parameters.log(),
-                parameters.flag("progress"));
+                parameters.flag("progress"), parameters.fence(log));
     }
 
     /** Returns a subscription that begins at the same position, and gets only the values of a replicated object. */
     public Subscription ofObject(String name) {
         return new Subscription(
                 new ReadParameters.Start(start.position(), false, null, new ObjectSelection(name), true), null, logId,
-                true);
+                true, fence);
     }
 
     /** Returns the replicated object whose values are wanted; null for none. */

@@ -1,7 +1,9 @@
 package io.synod.node.reading.subscription;
 
+import io.synod.answer.ProblemType;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.problem.ProblemException;
 import java.util.Locale;
 
 /**
@@ -37,6 +39,8 @@ public record SubscriptionEnd(Kind kind, String reason) {
         OTHER_LOG(4_409, "other log"),
         /** The position, or what follows it, is not retained any more. */
         GONE(4_410, "gone"),
+        /** The consumer's epoch that the subscription carries has ended. */
+        FENCED(4_412, "the epoch of the consumer has ended; claim it again"),
         /** What stands at the position, or follows it, cannot be read here any more. */
         DAMAGED(4_500, "damaged"),
         /** The learner delivers no more. */
@@ -68,6 +72,11 @@ public record SubscriptionEnd(Kind kind, String reason) {
         public String tag() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** A read was refused for good if it is fenced, and otherwise only for now. */
+    static SubscriptionEnd refused(ProblemException e) {
+        return e.type() == ProblemType.FENCED ? Kind.FENCED.end() : Kind.PAUSED.end(String.valueOf(e.getMessage()));
     }
 
     /** What stood at the position is gone: the client is told where it may begin instead. */
