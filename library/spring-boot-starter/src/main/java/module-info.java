@@ -9,10 +9,13 @@ open module synod.spring.boot.starter {
     requires synod.common;
     // Spring's own jars cannot say that they need this module.
     requires org.apache.commons.logging;
+    requires micrometer.commons;
+    requires micrometer.observation;
     requires spring.beans;
     requires spring.boot;
     requires spring.context;
     requires spring.core;
+    requires static com.fasterxml.jackson.annotation;
     requires static micrometer.core;
     requires static org.jspecify;
     requires static spring.boot.health;

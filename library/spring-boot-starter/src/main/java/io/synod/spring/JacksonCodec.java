@@ -1,6 +1,7 @@
 package io.synod.spring;
 
 import io.synod.Codec;
+import java.util.List;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
@@ -9,9 +10,8 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 
 /**
- * Stores values as JSON, using the application's Jackson 3 mapper. If the type is a sealed interface with
- * {@code @JsonTypeInfo}, each value is decoded as its own subtype, so one codec can serve all events of an application.
- * Thread-safe.
+ * Stores values as JSON, using the application's Jackson 3 mapper. {@link #events} gives one codec for all events of an
+ * application. Thread-safe.
  *
  * <pre>{@code
  * Log<Order> orders = synod.log(JacksonCodec.of(mapper, Order.class));
@@ -39,6 +39,23 @@ public final class JacksonCodec<T> implements Codec<T> {
     /** Returns the codec of a generic type, such as a list of orders. */
     public static <T> JacksonCodec<T> of(ObjectMapper mapper, TypeReference<T> type) {
         return new JacksonCodec<>(mapper, mapper.constructType(type));
+    }
+
+    /**
+     * Returns the codec of several types of events. An event is a JSON object whose property {@code type} has the
+     * simple name of its class: <code>{"type":"Booked","seat":7}</code>. A name selects only among the declared types,
+     * and never loads a class. The codec throws an {@link IllegalArgumentException} for any other name or type.
+     *
+     * <p>No annotation is needed. {@code @JsonTypeName} gives a type another name, {@code @JsonSubTypes} gives it
+     * several, and {@code @JsonTypeInfo} chooses another property, or a type for unknown names.
+     *
+     * @param base declares itself, and at any depth the types that it permits or lists in {@code @JsonSubTypes}
+     * @param furtherSubtypes declare more types in the same way, for a base that is not sealed
+     * @throws IllegalArgumentException if no type is declared, two have the same name, one is an enum or no subtype of
+     *     the base, or {@code @JsonTypeInfo} asks for anything but a name in a property
+     */
+    public static <T> Codec<T> events(ObjectMapper mapper, Class<T> base, Class<?>... furtherSubtypes) {
+        return new EventCodec<>(mapper, base, List.of(furtherSubtypes));
     }
 
     /**
