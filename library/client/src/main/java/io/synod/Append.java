@@ -28,7 +28,7 @@ public final class Append<T> {
 
     record Condition(String stream, Position since) {}
 
-    record Move(String consumer, @Nullable Position from, @Nullable Position to) {}
+    record Move(String consumer, @Nullable Position from, @Nullable Position to, long epoch) {}
 
     final List<Value<T>> values;
     final List<Condition> conditions;
@@ -170,14 +170,20 @@ public final class Append<T> {
 
     /**
      * Adds a move of a consumer from one position to another. The move is also a condition: the append fails unless the
-     * consumer is at {@code from}. An append can have at most 16 moves.
+     * consumer is at {@code from}, and no process owns it. {@link LogConsumer#reset} also moves a consumer that is
+     * owned. An append can have at most 16 moves.
      *
      * @param from the consumer's current position, or null if the consumer does not exist yet
      * @param to the consumer's new position, which must not lie beyond the end of the log, or null to delete the
      *     consumer
      */
     public Append<T> moving(String consumer, @Nullable Position from, @Nullable Position to) {
-        return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to)), key, streamsOfAll);
+        return moving(consumer, from, to, 0);
+    }
+
+    /** Adds a move by the owner of an epoch; 0 for a consumer that nobody owns. */
+    Append<T> moving(String consumer, @Nullable Position from, @Nullable Position to, long epoch) {
+        return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to, epoch)), key, streamsOfAll);
     }
 
     /**

@@ -2,9 +2,11 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
+import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.OpenClaims;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.StreamLists;
 import io.synod.internal.read.learner.ErasureState;
@@ -44,16 +46,14 @@ public final class Log<T> {
     private final LogAccess readIndexes;
     private final Learners learners;
     private final Update.Shared updates;
+    private final OpenClaims claims;
     private final Codec<T> codec;
     private final boolean hasErased;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
-    Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, Codec<T> codec) {
-        this(appender, readIndexes, learners, updates, codec, false);
-    }
-
-    private Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, Codec<T> codec,
-            boolean hasErased) {
+    Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, OpenClaims claims,
+            Codec<T> codec, boolean hasErased) {
+        this.claims = claims;
         this.hasErased = hasErased;
         this.appender = appender;
         this.readIndexes = readIndexes;
@@ -148,7 +148,8 @@ public final class Log<T> {
             }
             AtomicAppend atomic = AtomicAppend.of(key != null, values,
                     mapped(append.moves,
-                            move -> new AtomicAppend.Move(move.consumer(), placeOf(move.from()), placeOf(move.to()))),
+                            move -> new AtomicAppend.Move(move.consumer(), placeOf(move.from()), placeOf(move.to()),
+                                    move.epoch())),
                     mapped(append.conditions,
                             condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since()))));
             appender.append(atomic, key == null ? null : Bytes.ofUtf8(key), logOf(append),
@@ -170,7 +171,7 @@ public final class Log<T> {
         return results;
     }
 
-    private static LogPosition placeOf(@Nullable Position position) {
+    static LogPosition placeOf(@Nullable Position position) {
         return position == null ? LogPosition.NOWHERE : new LogPosition(position.instance(), position.index());
     }
 
@@ -207,14 +208,7 @@ public final class Log<T> {
             case AppendOutcome.Submitted submitted -> complete(position, submitted.outcome());
             case AppendOutcome.Impossible impossible -> position.completeExceptionally(exceptionOf(impossible));
             case AppendOutcome.Conflicting conflicting ->
-                    position.completeExceptionally(new ConflictException(conflicting.conflicts().stream()
-                            .map(one -> new ConflictException.Conflict(
-                                    one.isOfConsumer() ? ConflictException.Kind.CONSUMER
-                                            : ConflictException.Kind.STREAM,
-                                    one.name(),
-                                    positionOf(conflicting.log(), one.expected()),
-                                    positionOf(conflicting.log(), one.actual())))
-                            .toList()));
+                    position.completeExceptionally(ConflictException.of(conflicting));
         }
     }
 
@@ -227,7 +221,7 @@ public final class Log<T> {
         };
     }
 
-    private static @Nullable Position positionOf(LogId log, LogPosition position) {
+    static @Nullable Position positionOf(LogId log, LogPosition position) {
         return position.isNowhere() ? null : Position.of(log, position.instance(), position.index());
     }
 
@@ -301,7 +295,17 @@ public final class Log<T> {
      * erasures never meets an entry without a value.
      */
     public Log<T> withErased() {
-        return new Log<>(appender, readIndexes, learners, updates, codec, true);
+        return new Log<>(appender, readIndexes, learners, updates, claims, codec, true);
+    }
+
+    /** Returns the codec of this log's values. */
+    public Codec<T> codec() {
+        return codec;
+    }
+
+    /** Returns the same log with another codec. */
+    public <U> Log<U> withCodec(Codec<U> other) {
+        return new Log<>(appender, readIndexes, learners, updates, claims, other, hasErased);
     }
 
     boolean hasErased() {
@@ -399,7 +403,7 @@ public final class Log<T> {
      */
     public LogConsumer<T> consumer(String name) {
         var unused = StreamLimits.name("consumer", name);
-        return new LogConsumer<>(this, name, List.of());
+        return new LogConsumer<>(this, new ConsumerClient(() -> learners, name), claims);
     }
 
     @Nullable

@@ -1,14 +1,21 @@
 package io.synod;
 
-import io.synod.internal.read.ConsumerMachine;
-import io.synod.internal.read.ConsumerMachine.Step;
+import io.synod.internal.Failure;
+import io.synod.internal.read.ClaimKeeper;
+import io.synod.internal.read.ClaimMachine;
+import io.synod.internal.read.ConsumerClient;
+import io.synod.internal.read.ConsumerReply;
+import io.synod.internal.read.OpenClaims;
+import io.synod.internal.read.learner.ConsumerAction;
+import io.synod.internal.read.learner.ConsumerView;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.submission.ConsumerPace;
+import io.synod.protocol.stream.StreamLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +24,13 @@ import org.jspecify.annotations.Nullable;
  * A reader whose position is stored in the log under a name, so that any process can continue where another process
  * stopped. {@link Log#consumer} creates a {@code LogConsumer}.
  *
- * <p>A new consumer begins at the earliest value that is retained. If two consumers run under the same name, one of
- * them soon gets a {@link ConflictException}. Only one thread may run a consumer, but any thread may call
- * {@link #close}.
+ * <p>A new consumer begins at the earliest value that is retained. One process at a time <em>owns</em> a consumer and
+ * gets its values. Others that run it under the same name stand by, and one of them takes over when the owner stops.
+ *
+ * <p>A consumer runs without an owner below protocol level 5, and in a client on UDP whose token may only read. It logs
+ * a warning then. If two such consumers run under the same name, one of them soon gets a {@link ConflictException}.
+ *
+ * <p>Only one thread may run a consumer, but any thread may call the other methods.
  */
 public final class LogConsumer<T> implements AutoCloseable {
 
@@ -28,14 +39,28 @@ public final class LogConsumer<T> implements AutoCloseable {
     private final Log<T> log;
     private final String name;
     private final List<String> streams;
-    private volatile @Nullable LogReader<T> reader;
+    private final ConsumerClient client;
+    private final OpenClaims claims;
+    private final int leaseMillis;
+    private final long hungNanos;
+    private volatile @Nullable ClaimKeeper keeper;
+    private volatile @Nullable ConsumerClaim<T> running;
     private volatile boolean closed;
-    private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
+    private boolean hasWarned;
 
-    LogConsumer(Log<T> log, String name, List<String> streams) {
+    LogConsumer(Log<T> log, ConsumerClient client, OpenClaims claims) {
+        this(log, client, claims, List.of(), StreamLimits.LEASE_MILLIS_DEFAULT, ClaimMachine.HUNG_NANOS_DEFAULT);
+    }
+
+    private LogConsumer(Log<T> log, ConsumerClient client, OpenClaims claims, List<String> streams, int leaseMillis,
+            long hungNanos) {
         this.log = log;
-        this.name = name;
+        this.name = client.name();
+        this.client = client;
+        this.claims = claims;
         this.streams = streams;
+        this.leaseMillis = leaseMillis;
+        this.hungNanos = hungNanos;
     }
 
     /**
@@ -43,7 +68,44 @@ public final class LogConsumer<T> implements AutoCloseable {
      * {@link Log#stream}.
      */
     public LogConsumer<T> streams(String... names) {
-        return new LogConsumer<>(log, name, Log.checkedNames(names));
+        return new LogConsumer<>(log, client, claims, Log.checkedNames(names), leaseMillis, hungNanos);
+    }
+
+    /**
+     * Returns a consumer of the same name with another lease. A standby takes over so long after the owner has crashed
+     * or paused. The default is 10 seconds. A handler may take longer, since the lease is renewed beside it.
+     *
+     * @throws IllegalArgumentException if the lease exceeds a limit, which the message names
+     */
+    public LogConsumer<T> lease(Duration lease) {
+        long millis = TimeUnit.MILLISECONDS.convert(lease);
+        if (millis < StreamLimits.LEASE_MILLIS_MIN || millis > StreamLimits.LEASE_MILLIS_MAX) {
+            throw new IllegalArgumentException("the lease is " + millis + " ms; must be between "
+                    + StreamLimits.LEASE_MILLIS_MIN + " and " + StreamLimits.LEASE_MILLIS_MAX + " ms");
+        }
+        return new LogConsumer<>(log, client, claims, streams, (int) millis, hungNanos);
+    }
+
+    /**
+     * Returns a consumer of the same name that is reported as hung when one call of its handler has taken so long. The
+     * default is 60 seconds. The handler is not interrupted, and its process remains the owner.
+     *
+     * @throws IllegalArgumentException if the time is below a millisecond
+     */
+    public LogConsumer<T> hungAfter(Duration time) {
+        if (TimeUnit.MILLISECONDS.convert(time) < 1) {
+            throw new IllegalArgumentException("hungAfter is " + time + "; must be 1 ms or more");
+        }
+        return new LogConsumer<>(log, client, claims, streams, leaseMillis, TimeUnit.NANOSECONDS.convert(time));
+    }
+
+    /**
+     * Returns, in a handler, the epoch at which this process owns the consumer. Every later owner has a higher one, so
+     * a store can refuse the writes of a former owner by it. It is 0 while standing by or running without an owner.
+     */
+    public long epoch() {
+        ClaimKeeper present = keeper;
+        return present == null ? 0 : present.ask(ClaimMachine::epoch);
     }
 
     /**
@@ -59,13 +121,14 @@ public final class LogConsumer<T> implements AutoCloseable {
     /**
      * Passes each value to the handler, until this consumer is closed or the thread is interrupted. The position is
      * stored once a second, and when the consumer is closed. So after a crash, the handler gets the values of the last
-     * second again.
+     * second again. The call stands by while another process owns the consumer, also after that has taken it over.
      *
      * <p>If the handler throws, this method stores the position and rethrows, so the next run begins with the value
      * that failed. After a {@link SynodException}, however, it does not store the position, and the next run may repeat
-     * earlier values too.
+     * earlier values too. A suppressed exception names the value's position and streams, and operators can see and skip
+     * the value. All of that holds for the codec too.
      *
-     * @throws ConflictException if another reader or an operator has moved the consumer
+     * @throws ConflictException if the consumer is reset or deleted while this process runs it
      * @throws LogGoneException if retention has dropped the values at the consumer's position
      */
     public void forEach(Consumer<? super StreamEntry<T>> handler) {
@@ -83,123 +146,163 @@ public final class LogConsumer<T> implements AutoCloseable {
      * @param step returns the append for a value, or null if there is nothing to append
      */
     public void process(Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {
-        Position begin = position();
-        LogStream<T> selected = log.stream(streams.toArray(String[]::new));
-        try (LogReader<T> open = begin == null ? selected.followAll() : selected.follow(begin)) {
-            reader = open;
-            new Run(begin, open, step).toTheEnd();
+        // A cluster that cannot be reached at the start is an error, whereas a later outage is waited out.
+        var unused = position();
+        try {
+            runClaims(step);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            running = null;
         }
     }
 
-    /** Takes the steps that a {@link ConsumerMachine} decides, on the calling thread. */
-    private final class Run {
-
-        private final ConsumerMachine<Position> machine;
-        private final LogReader<T> open;
-        private final Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> handler;
-        private @Nullable StreamEntry<T> entry;
-        private @Nullable Append<? extends T> result;
-        private @Nullable RuntimeException moveFailure;
-
-        Run(@Nullable Position begin, LogReader<T> open,
-                Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> handler) {
-            this.machine =
-                    new ConsumerMachine<>(begin, at -> new LogPosition(at.instance(), at.index()), pace,
-                            System.nanoTime());
-            this.open = open;
-            this.handler = handler;
-        }
-
-        void toTheEnd() throws InterruptedException {
-            try {
-                follow(machine.start());
-            } catch (SynodException e) {
-                throw e;
-            } catch (RuntimeException e) {
-                try {
-                    follow(machine.finish(System.nanoTime()));
-                } catch (SynodException unstored) {
-                    e.addSuppressed(unstored);
-                }
-                throw e;
-            }
-        }
-
-        private void follow(Step<Position> first) throws InterruptedException {
-            Step<Position> step = first;
-            while (!(step instanceof Step.End<Position>)) {
-                step = switch (step) {
-                    case Step.Poll<Position> poll ->
-                            closed ? machine.finish(System.nanoTime()) : poll(poll.waitNanos());
-                    case Step.Handle<Position> handle -> handle(handle.pauseNanos());
-                    case Step.AskReached<Position> unused -> machine.onReached(open.position(), System.nanoTime());
-                    case Step.Move<Position> move -> move(move);
-                    case Step.Fail<Position> unused -> throw Objects.requireNonNull(moveFailure);
-                    case Step.End<Position> end -> end;
-                };
-            }
-        }
-
-        private Step<Position> poll(long waitNanos) throws InterruptedException {
-            StreamEntry<T> next = open.pollEntry(Duration.ofNanos(waitNanos));
-            entry = next;
-            return machine.onPolled(next == null ? null : next.position().next(), System.nanoTime());
-        }
-
-        private Step<Position> handle(long pauseNanos) {
-            LockSupport.parkNanos(pauseNanos);
-            result = handler.apply(Objects.requireNonNull(entry));
-            return machine.onHandled(result != null, System.nanoTime());
-        }
-
-        private Step<Position> move(Step.Move<Position> move) {
-            LockSupport.parkNanos(move.pauseNanos());
-            Append<? extends T> append = move.withResult() ? Objects.requireNonNull(result) : Append.empty();
-            try {
-                log.append(append.moving(name, move.from(), move.to())).join();
-                return machine.onMoved(System.nanoTime());
-            } catch (CompletionException e) {
-                if (e.getCause() instanceof SynodException failure) {
-                    return failed(failure);
-                }
-                throw e;
-            }
-        }
-
-        private Step<Position> failed(SynodException failure) {
-            moveFailure = failure;
-            boolean isStopping = closed || Thread.currentThread().isInterrupted();
-            if (failure instanceof ConflictException conflicts) {
-                for (ConflictException.Conflict conflict : conflicts.conflicts()) {
-                    if (conflict.kind() == ConflictException.Kind.CONSUMER && conflict.name().equals(name)) {
-                        return machine.onMovedElsewhere(conflict.actual(), System.nanoTime());
+    private void runClaims(Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step)
+            throws InterruptedException {
+        ConsumerClaim<T> former = null;
+        ConflictException loss = null;
+        for (ConsumerClaim<T> next = claim(); next != null; next = claim()) {
+            try (ConsumerClaim<T> claim = next) {
+                if (former != null && loss != null) {
+                    requireNoReset(former, claim.keeper);
+                    if (claim.epoch() == 0) {
+                        throw loss;
                     }
                 }
-                return machine.onConditionFailed(isStopping, System.nanoTime());
+                running = claim;
+                loss = new ConsumerRun<>(claim, step).toTheEnd();
             }
-            boolean isUnknown = failure instanceof UnknownOutcomeException;
-            if (isUnknown || failure instanceof RefusedException refused
-                    && refused.reason() == RefusedException.Reason.UNAVAILABLE) {
-                Step<Position> next = machine.onUnavailable(isUnknown, isStopping);
-                if (machine.isWarningDue()) {
-                    logger.log(System.Logger.Level.WARNING, () -> "The consumer '" + name
-                            + "' cannot store its position, and tries again: " + failure.getMessage());
-                }
-                return next;
+            former = next;
+            if (loss != null) {
+                requireNoReset(former, null);
+                warn(String.valueOf(loss.getMessage()));
             }
-            throw failure;
         }
     }
 
-    /** Makes {@link #forEach} and {@link #process} return once the current value has been handled. */
+    private void requireNoReset(ConsumerClaim<T> lost, @Nullable ClaimKeeper successor) {
+        ConsumerView reset = lost.keeper.resetSeen(successor);
+        if (reset != null) {
+            Position actual = Log.positionOf(reset.log(), reset.position());
+            throw ConflictException.ofEndedEpoch(name, lost.position(), actual,
+                    actual == null ? "does not exist, since it was deleted" : "is at " + actual + " after a reset");
+        }
+    }
+
+    /**
+     * Stands by until this process owns the consumer, also through outages. {@link #forEach} and {@link #process} do
+     * that by themselves. The caller must close the claim.
+     *
+     * @return null once this consumer is closed
+     * @throws SynodException if the token is refused, the log has too many consumers, or the {@link Synod} is closed
+     */
+    public @Nullable ConsumerClaim<T> claim() throws InterruptedException {
+        ClaimKeeper next = new ClaimKeeper(client, leaseMillis, hungNanos, LogConsumer::warn);
+        keeper = next;
+        ConsumerClaim<T> claim = null;
+        try {
+            if (!closed) {
+                claims.add(next);
+                log.submitAll();
+                standBy(next);
+            }
+            if (!closed) {
+                claims.requireOpen();
+                claim = new ConsumerClaim<>(log, name, streams, next);
+            }
+            return claim;
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        } finally {
+            if (claim == null) {
+                next.close();
+            }
+        }
+    }
+
+    private void standBy(ClaimKeeper next) throws InterruptedException {
+        boolean isStandby = false;
+        for (ConsumerReply reply = next.claim(); reply != null; reply = next.claim()) {
+            if (reply instanceof ConsumerReply.Owned && !isStandby) {
+                isStandby = true;
+                logger.log(System.Logger.Level.INFO, "Stands by, since " + reply.why());
+            } else if (reply instanceof ConsumerReply.Done && isStandby) {
+                logger.log(System.Logger.Level.INFO, "Takes over the consumer '" + name + "' as " + next.owner());
+            } else if (reply instanceof ConsumerReply.Unsupported && !isStandby && !hasWarned) {
+                hasWarned = true;
+                warn("the consumer '" + name + "' runs without an owner, so run it only once: " + reply.why());
+            }
+        }
+    }
+
+    static void warn(String line) {
+        logger.log(System.Logger.Level.WARNING, Character.toUpperCase(line.charAt(0)) + line.substring(1));
+    }
+
+    /**
+     * Creates the consumer at a position, or moves it there whoever owns it. The owner's {@link #forEach} or
+     * {@link #process} then throws a {@link ConflictException}.
+     *
+     * @throws LogGoneException if the position is not retained, or belongs to a different log
+     * @throws UnknownOutcomeException if the consumer may have been reset
+     * @throws SynodException if the position lies beyond the end of the log, the token lacks the right, or no learner
+     *     answers
+     */
+    public void reset(Position to) {
+        Objects.requireNonNull(to, "the position is null; resetToEarliest() needs none");
+        change(new ConsumerAction.Reset(to.logId(), Log.placeOf(to)), to);
+    }
+
+    /**
+     * Works as {@link #reset} does, for the earliest value that is retained. A consumer that runs without an owner is
+     * deleted, and so begins there too.
+     */
+    public void resetToEarliest() {
+        change(new ConsumerAction.Reset(LogId.UNKNOWN, LogPosition.NOWHERE), null);
+    }
+
+    /** Deletes the consumer if it exists. The call affects an owner, and fails, as {@link #reset} does. */
+    public void delete() {
+        change(new ConsumerAction.Delete(), null);
+    }
+
+    /** @param to where a plain move puts the consumer, if the learner does not take the call */
+    private void change(ConsumerAction action, @Nullable Position to) {
+        // This call also waits for a cluster that is starting.
+        var unused = position();
+        try {
+            ConsumerReply reply = client.call(action, ConsumerClient.ANSWER_MAX);
+            if (reply instanceof ConsumerReply.Unanswered) {
+                throw new UnknownOutcomeException("the consumer '" + name + "' may have changed: " + reply.why());
+            }
+            if (reply instanceof ConsumerReply.Unsupported) {
+                Position from = position();
+                if (!Objects.equals(from, to)) {
+                    log.append(Append.<T>empty().moving(name, from, to)).join();
+                }
+            }
+        } catch (Failure | CompletionException e) {
+            throw e.getCause() instanceof SynodException cause ? cause : SynodException.of(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UnknownOutcomeException("interrupted; the consumer '" + name + "' may have changed");
+        }
+    }
+
+    /**
+     * Makes {@link #forEach} and {@link #process} release the consumer and return, once the current value has been
+     * handled. It also ends the waits of {@link #claim} and of a claim, but does not close that claim.
+     */
     @Override
     public void close() {
         closed = true;
-        LogReader<T> open = reader;
-        if (open != null) {
-            open.close();
+        ClaimKeeper present = keeper;
+        if (present != null) {
+            present.stop();
+        }
+        ConsumerClaim<T> claim = running;
+        if (claim != null) {
+            claim.closeReaders();
         }
     }
 }

@@ -26,6 +26,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
     private final Codec<T> codec;
     private final Entries entries;
     private final ArrayDeque<StreamEntry<byte[]>> read;
+    private @Nullable ConsumerClaim<T> claim;
     private volatile boolean closed;
 
     LogReader(LogFeed feed, Codec<T> codec, boolean hasErased) {
@@ -35,9 +36,15 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
         this.read = entries.all();
     }
 
+    /** Makes this the reader of a consumer's owner. Call it before the first read. */
+    void fenceBy(ConsumerClaim<T> owner) {
+        claim = owner;
+        feed.fence(owner.name(), owner.epoch());
+    }
+
     /**
      * Returns the next entry. If the codec throws while it decodes the entry, this method throws that exception, and
-     * the next call continues with the following entry.
+     * the next call continues with the following entry. A suppressed exception names the position and the streams.
      *
      * @param wait how long to wait for an entry
      * @return the entry, or null if none arrived in time or the reader was closed
@@ -71,6 +78,27 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     /** Returns the next entry as {@link #poll} does, together with the value's time, streams and headers. */
     public @Nullable StreamEntry<T> pollEntry(Duration wait) throws InterruptedException {
+        StreamEntry<byte[]> next = pollEncoded(wait);
+        return next == null ? null : decoded(next);
+    }
+
+    StreamEntry<T> decoded(StreamEntry<byte[]> entry) {
+        try {
+            return StreamEntry.decoded(entry, codec);
+        } catch (RuntimeException e) {
+            FailedValue.attach(entry, e);
+            if (claim != null) {
+                claim.failed(entry, e, 1);
+            }
+            throw e;
+        }
+    }
+
+    @Nullable
+    StreamEntry<byte[]> pollEncoded(Duration wait) throws InterruptedException {
+        if (claim != null && !closed) {
+            claim.requireNotLost();
+        }
         long deadline = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
         while (read.isEmpty() && !closed) {
             long left = deadline - System.nanoTime();
@@ -81,15 +109,14 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
                 return null;
             }
         }
-        StreamEntry<byte[]> next = closed ? null : read.pollFirst();
-        return next == null ? null : StreamEntry.decoded(next, codec);
+        return closed ? null : read.pollFirst();
     }
 
     private boolean readMore(long nanos) throws InterruptedException {
         try {
             return feed.read(nanos, entries);
         } catch (Failure e) {
-            throw SynodException.of(e);
+            throw claim == null ? SynodException.of(e) : claim.exceptionOf(e);
         }
     }
 
@@ -125,6 +152,10 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
                 return entry;
             }
         };
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     /** Closes the reader. A call that is waiting for an entry then returns. */

@@ -41,6 +41,12 @@ public record StreamEntry<T>(Position position, Instant time, List<String> strea
         return new StreamEntry<>(position, time, streams, Map.of(), ErasedValue.mark());
     }
 
+    /** Says where the value is, and nothing of what it holds. */
+    String whereabouts() {
+        return "the value at " + position + (streams.isEmpty() ? ""
+                : " of the stream" + (streams.size() == 1 ? " '" : "s '") + String.join("', '", streams) + "'");
+    }
+
     Entry<T> withoutLabels() {
         return new Entry<>(position, value);
     }

@@ -9,6 +9,7 @@ import io.synod.internal.append.CallbackWatch;
 import io.synod.internal.append.Callbacks;
 import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.LogAccess;
+import io.synod.internal.read.OpenClaims;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.read.learner.WebSocketHandshake;
 import io.synod.internal.remote.RemoteConnection;
@@ -47,6 +48,7 @@ public final class Synod implements AutoCloseable {
     private final Attachment attachment;
     private final Learners learners;
     private final Update.Shared updates = new Update.Shared();
+    private final OpenClaims claims = new OpenClaims();
     private final Callbacks callbacks = new Callbacks();
     private final CallbackWatch callbackWatch = new CallbackWatch(callbacks);
     private final @Nullable Member member;
@@ -144,7 +146,7 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log(), learners, updates, codec);
+        return new Log<>(node.appender(), node.log(), learners, updates, claims, codec, false);
     }
 
     private synchronized OwnNode values() {
@@ -302,6 +304,9 @@ public final class Synod implements AutoCloseable {
      * still waiting for its outcome, this method completes the value's future, normally or with an exception.
      * Locks that are still held are no longer renewed, and run out. Readers, consumers, copies, locks and leases may be
      * closed before or after this connection.
+     *
+     * <p>Consumers that still run store their positions and are released. Their handlers get two seconds to return; the
+     * lease of a handler that takes longer runs out instead.
      */
     @Override
     public void close() {
@@ -315,7 +320,7 @@ public final class Synod implements AutoCloseable {
                 return;
             }
             closed = true;
-            closing = new ArrayList<>();
+            closing = new ArrayList<>(List.of(claims));
             open.values().forEach(onClose -> closing.add(onClose::run));
             if (commands != null) {
                 Copies copies = commands.copies();

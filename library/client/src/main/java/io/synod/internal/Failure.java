@@ -21,6 +21,15 @@ public sealed class Failure extends RuntimeException {
         }
     }
 
+    /** The epoch at which this process has run a consumer has ended. */
+    public static final class Fenced extends Failure {
+        private static final long serialVersionUID = 1L;
+
+        public Fenced(String message) {
+            super(message);
+        }
+    }
+
     /** The value may be in the log, or may still come into it. */
     public static final class OutcomeUnknown extends Failure {
         private static final long serialVersionUID = 1L;

@@ -243,15 +243,17 @@ class StreamsTests {
     }
 
     @Test
-    void theSecondOfTwoConsumersUnderOneNameIsRefused(Synod synod) {
+    void theResultOfAnOwnerWhoseEpochHasEndedIsRefused(Synod synod) {
         Log<String> log = synod.log(Codec.TEXT);
-        log.append(Append.of("a").to("orders")).join();
+        Position order = log.append(Append.of("a").to("orders")).join();
         try (LogConsumer<String> slow = log.consumer("billing").streams("orders")) {
+            slow.reset(order);
             assertThatThrownBy(() -> slow.process(entry -> {
-                billUpTo("a", log);
+                slow.reset(order);
                 return Append.of("twice").to("bills");
             })).isInstanceOf(ConflictException.class).hasMessageContaining("billing");
         }
+        billUpTo("a", log);
         assertThat(log.stream("bills").read().values()).containsExactly("bill a");
     }
 

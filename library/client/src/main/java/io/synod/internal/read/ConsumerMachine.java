@@ -85,6 +85,11 @@ public final class ConsumerMachine<P> {
         this.movedNanos = nowNanos;
     }
 
+    /** Returns the position that is known to be stored; null if there is none. */
+    public @Nullable P stored() {
+        return stored;
+    }
+
     /** Returns the first step. */
     public Step<P> start() {
         return poll();
@@ -108,6 +113,19 @@ public final class ConsumerMachine<P> {
         }
         handled = polled;
         return afterValue(nowNanos);
+    }
+
+    /** Takes how far an application has got that reads by itself. Returns a move if one is due, and else a poll. */
+    public Step<P> onPassed(P next, boolean hasHandled, long nowNanos) {
+        handled = hasHandled ? next : handled;
+        return afterValue(nowNanos) instanceof Step.AskReached<P> ? onReached(next, nowNanos) : poll();
+    }
+
+    /** Returns a move that the application has asked for. */
+    public Step<P> moveTo(P to, long nowNanos) {
+        movedNanos = nowNanos;
+        pace.moved(false, nowNanos);
+        return begin(to, false);
     }
 
     private Step<P> afterValue(long nowNanos) {

@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.LearnerCalls;
@@ -30,6 +31,7 @@ public final class LogFeed implements AutoCloseable {
     private static final byte VALUES = 1;
     private static final byte TIMED_VALUES = 2;
     private static final byte DROPPED = 3;
+    private static final int FENCED = 4_412;
 
     /** Takes the values in their order during a {@link #read}. */
     public interface Consumer {
@@ -90,6 +92,7 @@ public final class LogFeed implements AutoCloseable {
     private @Nullable SessionId onlySession;
     private @Nullable String object;
     private List<String> streams = List.of();
+    private Map<String, String> fence = Map.of();
     private LogId log;
     /** The feed reads on at this instance and index. The instance is 0 until something was read. */
     private long instance;
@@ -128,6 +131,11 @@ public final class LogFeed implements AutoCloseable {
     /** Has learners send only the values of some streams and prefixes; none for all. Call it before the first read. */
     public void filter(List<String> names) {
         streams = names;
+    }
+
+    /** Has a read throw {@link Failure.Fenced} once a consumer's epoch has ended (rule W4); never for the epoch 0. */
+    public void fence(String consumer, long epoch) {
+        fence = epoch == 0 ? Map.of() : Map.of("consumer", consumer, "epoch", Long.toString(epoch));
     }
 
     /** Makes a feed of a log, which may be unknown, that begins where {@code from} says. That may also be a time. */
@@ -264,7 +272,7 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private LearnerCalls.@Nullable Subscription connect(long nanos, Consumer consumer) throws InterruptedException {
-        Map<String, String> query = new LinkedHashMap<>();
+        Map<String, String> query = new LinkedHashMap<>(fence);
         query.put("progress", "true");
         query.put("from", from());
         if (log.isKnown()) {
@@ -294,7 +302,8 @@ public final class LogFeed implements AutoCloseable {
         for (HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription> outcome : outcomes) {
             failover.turnTo(outcome.node(), all);
             if (outcome instanceof HedgedCalls.Failed(var unused, LearnerCalls.NotOpenedException refusal)) {
-                ended(refusal.end(), consumer);
+                ended(refusal.is(ProblemType.FENCED) ? new Disconnection(FENCED, refusal.end().reason())
+                        : refusal.end(), consumer);
             } else if (outcome instanceof HedgedCalls.Failed(var unused, IOException why)) {
                 consumer.tokenUnreadable(why);
             }
@@ -312,6 +321,9 @@ public final class LogFeed implements AutoCloseable {
 
     /** Goes on to the next learner, or throws if no learner can help. */
     private void ended(Disconnection end, Consumer consumer) {
+        if (end.code() == FENCED) {
+            throw new Failure.Fenced(end.reason());
+        }
         consumer.disconnected(end);
         failover.onEnded(end, learners.all(), from(), System.nanoTime());
     }

@@ -70,8 +70,29 @@ public final class ChannelEndpoint implements Endpoint {
     }
 
     private Reply post(String path, Body json, Duration wait) throws IOException {
-        return uninterrupted(new CallHead("POST " + path, json.bytes(), Map.of("Content-Type", "application/json")),
-                json, null, wait);
+        return uninterrupted(headOfPost(path, json), json, null, wait);
+    }
+
+    private static CallHead headOfPost(String path, Body json) {
+        return new CallHead("POST " + path, json.bytes(), Map.of("Content-Type", "application/json"));
+    }
+
+    /** Makes one attempt, whatever the connection's deadline, and leaves a learner that does not answer in time. */
+    ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
+            throws IOException, InterruptedException {
+        Body body = json == null ? Body.NONE : Body.of(json.getBytes(StandardCharsets.UTF_8));
+        CallHead head = json == null ? new CallHead("GET " + path, 0, Map.of()) : headOfPost(path, body);
+        Line line = connection.awaitLine(System.nanoTime() + wait.toNanos());
+        try (Begun begun = begin(line, head, body, wait.toNanos())) {
+            Reply reply = begun.read(null);
+            if (movesOn(line, head, reply)) {
+                throw new IOException(HttpStreamCalls.refusal(reply.status(), reply.body()));
+            }
+            return new ServiceCalls.Answer(reply.status(), reply.body());
+        } catch (SocketTimeoutException e) {
+            connection.tryAnother(line, "it does not answer a call");
+            throw e;
+        }
     }
 
     @Override

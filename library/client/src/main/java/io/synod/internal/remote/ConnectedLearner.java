@@ -3,6 +3,8 @@ package io.synod.internal.remote;
 import io.synod.cluster.http.Endpoint;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.http.JsonObject;
+import io.synod.cluster.http.ProblemDetails;
+import io.synod.cluster.http.ServiceCalls;
 import io.synod.connection.CallHead;
 import io.synod.connection.Channel;
 import io.synod.connection.ChannelEndedException;
@@ -50,6 +52,7 @@ public final class ConnectedLearner extends CalledLearner {
     public LearnerCalls.Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
         CallHead request = new CallHead("GET /peer/subscription?" + encode(query), 0, Map.of());
         Disconnection refusal;
+        String problemType = null;
         try {
             Line line = connection.awaitLine(System.nanoTime() + LINE_NANOS_MAX);
             ChannelEndpoint.Begun begun =
@@ -59,6 +62,7 @@ public final class ConnectedLearner extends CalledLearner {
             }
             try (begun) {
                 Endpoint.Reply reply = begun.read(null);
+                problemType = ProblemDetails.parse(reply.body()).type();
                 refusal = new Disconnection(calls.movesOn(line, request, reply) ? Disconnection.BROKEN : reply.status(),
                         this + ": " + HttpStreamCalls.refusal(reply.status(), reply.body()));
             }
@@ -68,7 +72,13 @@ public final class ConnectedLearner extends CalledLearner {
         } catch (IOException e) {
             refusal = new Disconnection(Disconnection.BROKEN, StreamCalls.why(e));
         }
-        throw new NotOpenedException(refusal);
+        throw new NotOpenedException(refusal, problemType);
+    }
+
+    @Override
+    protected ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
+            throws IOException, InterruptedException {
+        return calls.callOnce(path, json, wait);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.synod.Command;
 import io.synod.MachineRig;
 import io.synod.internal.read.LocalObjectFeed;
 import io.synod.internal.read.ObjectFeed;
+import io.synod.internal.read.learner.ConsumerAction;
+import io.synod.internal.read.learner.ConsumerView;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.Learners;
@@ -89,6 +91,11 @@ class CopyRunnerTests {
 
     /** It has no disk, so a copy that differs replays the log at once. */
     private final class DisklessLearner implements LearnerCalls {
+
+        @Override
+        public ConsumerView consumer(String name, ConsumerAction action, Duration wait) {
+            throw new UnsupportedOperationException();
+        }
         @Override
         public LogEnd end() {
             return new LogEnd(LogId.UNKNOWN, 0);

@@ -1,6 +1,9 @@
 package io.synod.embedded.internal;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.internal.read.learner.ConsumerAction;
+import io.synod.internal.read.learner.ConsumerMessages;
+import io.synod.internal.read.learner.ConsumerView;
 import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
@@ -107,6 +110,12 @@ final class InProcessLearner implements LearnerCalls {
                 ? new StreamErasures(learner).latest() : new StreamErasures(learner).progress(instance));
         return new ErasureState(LogId.parse(progress.logId()), progress.instance(), progress.complete(),
                 progress.missing(), null);
+    }
+
+    @Override
+    public ConsumerView consumer(String consumer, ConsumerAction action, Duration wait)
+            throws IOException, InterruptedException {
+        return ConsumerMessages.viewOf(read(learner -> InProcessConsumers.run(learner, consumer, action)));
     }
 
     private <R> R read(HedgedCalls.Call<LearnerPart, R> page) throws IOException, InterruptedException {

@@ -95,6 +95,19 @@ public abstract class CalledLearner implements LearnerCalls {
         return ErasureState.parse(bodyOf(answer));
     }
 
+    @Override
+    public ConsumerView consumer(String name, ConsumerAction action, Duration wait)
+            throws IOException, InterruptedException {
+        ConsumerMessages.Message request = ConsumerMessages.requestOf(name, action);
+        return ConsumerMessages.parse(bodyOf(callOnce(request.path(), request.json(), wait)));
+    }
+
+    /** Makes a call that is not repeated, and that takes no longer than the given time. */
+    protected ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
+            throws IOException, InterruptedException {
+        return endpoint.call(path, json, wait);
+    }
+
     protected byte[] get(String path, Map<String, String> query) throws IOException {
         return bodyOf(endpoint.call(path + "?" + encode(query), null, ANSWER_MAX));
     }

@@ -1,11 +1,13 @@
 package io.synod.internal.read.learner;
 
+import io.synod.answer.ProblemType;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +75,10 @@ public interface LearnerCalls extends SnapshotCalls {
             return problemType;
         }
 
+        public boolean is(ProblemType type) {
+            return type.uri().toString().equals(problemType);
+        }
+
         public Disconnection end() {
             return new Disconnection(code, String.valueOf(getMessage()));
         }
@@ -126,6 +132,14 @@ public interface LearnerCalls extends SnapshotCalls {
      * @throws NotOpenedException if the learner refuses, with the status of HTTP
      */
     ErasureState erasure(long instance) throws IOException, InterruptedException;
+
+    /**
+     * Makes one attempt at a call about a consumer.
+     *
+     * @param wait how long a learner in another process may take
+     * @throws NotOpenedException if the learner refuses, with the status of HTTP
+     */
+    ConsumerView consumer(String name, ConsumerAction action, Duration wait) throws IOException, InterruptedException;
 
     /** Returns where the learner's own log ends. The learner asks nobody for that. */
     LogEnd end() throws IOException;

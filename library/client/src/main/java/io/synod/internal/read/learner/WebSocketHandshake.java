@@ -1,5 +1,6 @@
 package io.synod.internal.read.learner;
 
+import io.synod.cluster.http.ProblemDetails;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.udp.address.PeerAddress;
 import java.io.ByteArrayOutputStream;
@@ -161,7 +162,8 @@ public final class WebSocketHandshake {
         if (head.status != SWITCHING_PROTOCOLS) {
             String body = body(socket.getInputStream(), head);
             throw new LearnerCalls.NotOpenedException(new Disconnection(head.status,
-                    learner + " answers " + head.status + (body.isBlank() ? "" : ": " + body)));
+                    learner + " answers " + head.status + (body.isBlank() ? "" : ": " + body)),
+                    ProblemDetails.parse(body.getBytes(StandardCharsets.UTF_8)).type());
         }
         if (!acceptOf(key).equals(head.headers.get("sec-websocket-accept"))
                 || !"websocket".equalsIgnoreCase(head.headers.get("upgrade"))
