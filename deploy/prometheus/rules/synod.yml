@@ -187,3 +187,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "What {{ $labels.consumer }} has not read takes {{ $value | humanizePercentage }} of the retention; at 100% it is dropped"
+
+      # A learner that is cut off has an old view of the consumers, so at least half of the learners must agree.
+      - alert: SynodConsumerStuck
+        expr: avg by (cluster, consumer) (paxos_consumer_stuck) >= 0.5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.consumer }} makes no progress: its handler fails or hangs, or its owner has vanished"
+
+      - alert: SynodConsumerParkedValues
+        expr: ceil(quantile by (cluster, consumer) (0.5, paxos_consumer_parked_values)) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.consumer }} has left {{ $value }} of its values unhandled"

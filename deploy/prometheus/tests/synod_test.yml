@@ -565,3 +565,36 @@ tests:
         exp_alerts:
           - exp_labels: {severity: "warning", consumer: "billing"}
             exp_annotations: {summary: "What billing has not read takes 60% of the retention; at 100% it is dropped"}
+
+  # One learner with an old view neither raises an alert nor hides one, and a short failure raises none.
+  - interval: 1m
+    input_series:
+      - series: 'paxos_consumer_stuck{instance="learner-0", consumer="billing"}'
+        values: '1x10'
+      - series: 'paxos_consumer_stuck{instance="learner-1", consumer="billing"}'
+        values: '0x4 1x5'
+      - series: 'paxos_consumer_stuck{instance="learner-2", consumer="billing"}'
+        values: '0x10'
+      - series: 'paxos_consumer_parked_values{instance="learner-0", consumer="billing"}'
+        values: '3x10'
+      - series: 'paxos_consumer_parked_values{instance="learner-1", consumer="billing"}'
+        values: '0x4 3x5'
+      - series: 'paxos_consumer_parked_values{instance="learner-2", consumer="billing"}'
+        values: '0x10'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SynodConsumerStuck
+        exp_alerts: []
+      - eval_time: 8m
+        alertname: SynodConsumerStuck
+        exp_alerts:
+          - exp_labels: {severity: "warning", consumer: "billing"}
+            exp_annotations: {summary: "billing makes no progress: its handler fails or hangs, or its owner has vanished"}
+      - eval_time: 4m
+        alertname: SynodConsumerParkedValues
+        exp_alerts: []
+      - eval_time: 8m
+        alertname: SynodConsumerParkedValues
+        exp_alerts:
+          - exp_labels: {severity: "warning", consumer: "billing"}
+            exp_annotations: {summary: "billing has left 3 of its values unhandled"}

@@ -27,13 +27,25 @@ public record ConsumerOwnership(
             String position,
             @Nullable String stream,
             @JsonDoc("The type of the error") @Nullable String error,
+            @JsonDoc("The error's message, while learners hold it") @Nullable String message,
             int attempts,
             @JsonDoc(keywords = "'format':'date-time'") @Nullable String parkedAt,
-            @JsonDoc("Whether an operator has asked for another attempt") boolean due) {}
+            @JsonDoc("Whether an operator has asked for another attempt") boolean due) {
+
+        /** As {@link ConsumerFailure#with}. */
+        public ParkedValue with(@Nullable String shownStream, @Nullable String shownMessage) {
+            return new ParkedValue(position, shownStream, error, shownMessage, attempts, parkedAt, due);
+        }
+    }
 
     /** Returns this answer without the parked values that are not due. */
     public ConsumerOwnership withOnlyDue() {
+        return with(failure, parked.stream().filter(ParkedValue::due).toList());
+    }
+
+    /** Returns this answer with another account of its failure and its parked values. */
+    public ConsumerOwnership with(@Nullable ConsumerFailure shownFailure, List<ParkedValue> shownParked) {
         return new ConsumerOwnership(logId, name, position, owner, leaseMillis, epoch, generation, origin, skipped,
-                failure, parked.stream().filter(ParkedValue::due).toList());
+                shownFailure, shownParked);
     }
 }

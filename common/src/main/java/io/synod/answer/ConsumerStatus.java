@@ -18,4 +18,18 @@ public record ConsumerStatus(
         @JsonDoc("Who holds its lease; absent if nobody does") @OmitsNull @Nullable String owner,
         @JsonDoc("Absent before the first claim or reset") @OmitsNull @Nullable Long epoch,
         @OmitsNull @Nullable ConsumerFailure failure,
-        @JsonDoc("How many values it has parked; absent if none") @OmitsNull @Nullable Integer parked) {}
+        @JsonDoc("How many values it has parked; absent if none") @OmitsNull @Nullable Integer parked,
+        @JsonDoc("ABANDONED: the owner's lease has run out without a release. UNOWNED: nobody runs it, or a client"
+                + " without epochs does. Absent up to version 0.4.0") @OmitsNull @Nullable State state) {
+
+    /** How a consumer fares. A failure that stands counts before the lease. */
+    public enum State {
+        RUNNING, UNOWNED, ABANDONED, STUCK, HUNG
+    }
+
+    /** Returns this status with another account of its failure. */
+    public ConsumerStatus with(@Nullable ConsumerFailure shownFailure) {
+        return new ConsumerStatus(name, position, movedAt, instancesBehind, valuesBehind, retained, retentionUsed,
+                owner, epoch, shownFailure, parked, state);
+    }
+}

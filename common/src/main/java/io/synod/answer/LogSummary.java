@@ -24,5 +24,14 @@ public record LogSummary(
         @JsonDoc(value = "Whether this learner knows that the log is used for streams",
                 optional = true) @Nullable Boolean hasStreams,
         int consumerCount,
-        @JsonDoc(value = "First those that retention is nearest to, then those that are furthest behind",
-                keywords = "'maxItems':20") List<ConsumerStatus> consumers) {}
+        @JsonDoc(value = "First those that need attention, then those that retention is nearest to, then those that"
+                + " are furthest behind",
+                keywords = "'maxItems':20") List<ConsumerStatus> consumers) {
+
+    /** Returns this summary with another account of its consumers. */
+    public LogSummary with(List<ConsumerStatus> shown) {
+        return new LogSummary(firstInstance, firstTime, usedBytes, freeBytes, retentionBytes, retentionInstances,
+                retentionAgeMillis, retainedBytes, clusterRetention, overruledRetention, hasStreams, consumerCount,
+                shown);
+    }
+}

@@ -17,6 +17,7 @@ public record Problem(ProblemType type, String title, int status, @Nullable Stri
         @JsonDoc(value = "unknown: its number there", optional = true) @Nullable Long number,
         @JsonDoc("conflict: the log that the positions are of") @Nullable String logId,
         @JsonDoc("conflict: every condition that failed") @Nullable List<Conflict> conflicts,
+        @JsonDoc("conflict: true if a move lacks the epoch of its consumer's owner") @Nullable Boolean fenced,
         @JsonDoc("gone: the first instance that is retained") @Nullable Long firstInstance,
         @JsonDoc(value = "gone: the instance of the newest checkpoint", optional = true) @Nullable Long checkpoint,
         @JsonDoc("damaged: the instance") @Nullable Long damagedInstance,

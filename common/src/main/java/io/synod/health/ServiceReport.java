@@ -42,14 +42,6 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         UNSEEN
     }
 
-    /**
-     * A consumer counts as late if this many values are waiting for it. It is also late if the waiting values take up
-     * {@link #CONSUMER_PERCENT_MAX} percent of the learner's retention limit.
-     */
-    private static final long CONSUMER_VALUES_MAX = 100_000;
-
-    private static final int CONSUMER_PERCENT_MAX = 50;
-
     /** An acceptor on a busy host misses a few beacons, but not those of this whole time. */
     private static final long SILENT_MILLIS_MAX = 2_000;
     private static final String HALTED =
@@ -324,7 +316,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             if (view.text(at + "retained").equals("false")) {
                 return "The retention of " + name + " has passed " + called;
             }
-            if (behind >= CONSUMER_VALUES_MAX || percent >= CONSUMER_PERCENT_MAX) {
+            if (ConsumerHealth.isLate(behind, percent)) {
                 return called + " has " + (behind < 0 ? "many" : String.valueOf(behind)) + " values before it"
                         + (percent < 0 ? "" : ", which take " + percent + " % of the retention of " + name);
             }

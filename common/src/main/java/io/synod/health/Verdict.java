@@ -113,19 +113,33 @@ public record Verdict(Level level, String title, String text) {
         }
         List<ServiceReport> lacking =
                 now.services().stream().filter(service -> !shortcoming(service, leader).isEmpty()).toList();
-        String consumer = now.services().stream().map(ServiceReport::lateConsumer).filter(text -> !text.isEmpty())
-                .findFirst().orElse("");
-        if (lacking.isEmpty() && !consumer.isEmpty()) {
-            return new Verdict(Level.WARN, "A consumer is behind.",
-                    consumer + ". Start its reader, or remove it by 'synod consumers delete'.");
+        if (lacking.isEmpty()) {
+            return ofComplete(now, leader);
         }
-        Verdict ofDisks = lacking.isEmpty() ? ofRetention(now) : null;
+        // A member may be down for days, which must not hide a stuck consumer.
+        return new Verdict(Level.WARN, "Working, not complete.", (list(lacking, service -> shortcoming(service, leader))
+                + "." + advice(now) + " " + ConsumerHealth.stuck(now)).strip());
+    }
+
+    /** Judges a cluster whose services are all well. */
+    private static Verdict ofComplete(ClusterReport now, ServiceReport leader) {
+        String stuck = ConsumerHealth.stuck(now);
+        if (!stuck.isEmpty()) {
+            return new Verdict(Level.WARN, "A consumer is stuck.", stuck);
+        }
+        String late = now.services().stream().map(ServiceReport::lateConsumer).filter(text -> !text.isEmpty())
+                .findFirst().orElse("");
+        if (!late.isEmpty()) {
+            return new Verdict(Level.WARN, "A consumer is behind.",
+                    late + ". Start its reader, or remove it by 'synod consumers delete'.");
+        }
+        Verdict ofDisks = ofRetention(now);
         if (ofDisks != null) {
             return ofDisks;
         }
-        return lacking.isEmpty() ? new Verdict(Level.GOOD, "Healthy.", leader.name() + " leads, " + votes(now) + ".")
-                : new Verdict(Level.WARN, "Working, not complete.",
-                        list(lacking, service -> shortcoming(service, leader)) + "." + advice(now));
+        String parked = ConsumerHealth.parked(now);
+        return parked.isEmpty() ? new Verdict(Level.GOOD, "Healthy.", leader.name() + " leads, " + votes(now) + ".")
+                : new Verdict(Level.WARN, "Values are parked.", parked);
     }
 
     private static @Nullable Verdict ofRetention(ClusterReport now) {

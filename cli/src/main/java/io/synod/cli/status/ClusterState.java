@@ -164,7 +164,7 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
     }
 
     /**
-     * Returns a sentence about the consumers that are furthest behind, as the most advanced learner has them; none
+     * Returns a sentence about the consumers that are most urgent, as the most advanced learner has them; none
      * without consumers.
      */
     private List<String> consumers() {

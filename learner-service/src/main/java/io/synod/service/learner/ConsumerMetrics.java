@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.answer.ConsumerStatus;
+import io.synod.health.ConsumerHealth;
 import io.synod.node.learner.call.LogSummaries;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 *     cannot be counted</td></tr>
 * <tr><td>{@code paxos.consumer.retention.used}</td><td>the share of this learner's retention after its position; at 1
 *     retention passes it</td></tr>
+* <tr><td>{@code paxos.consumer.owned}</td><td>1 while an owner's lease lasts</td></tr>
+* <tr><td>{@code paxos.consumer.stuck}</td><td>1 while it is {@linkplain ConsumerHealth#isStuck stuck}</td></tr>
+* <tr><td>{@code paxos.consumer.parked.values}</td><td>values that it has passed without handling them</td></tr>
 * </table>
 */
 final class ConsumerMetrics implements MeterBinder, AutoCloseable {
@@ -44,6 +48,9 @@ final class ConsumerMetrics implements MeterBinder, AutoCloseable {
     public void bindTo(MeterRegistry registry) {
         MultiGauge behind = MultiGauge.builder("paxos.consumer.behind.values").register(registry);
         MultiGauge used = MultiGauge.builder("paxos.consumer.retention.used").register(registry);
+        MultiGauge owned = MultiGauge.builder("paxos.consumer.owned").register(registry);
+        MultiGauge stuck = MultiGauge.builder("paxos.consumer.stuck").register(registry);
+        MultiGauge parked = MultiGauge.builder("paxos.consumer.parked.values").register(registry);
         var _ = timer.scheduleWithFixedDelay(() -> {
             LogSummaries.Recent recent = summaries.recent();
             List<ConsumerStatus> all = recent == null ? List.of() : recent.consumers();
@@ -51,6 +58,9 @@ final class ConsumerMetrics implements MeterBinder, AutoCloseable {
             behind.register(rows(all.stream().filter(one -> one.valuesBehind() != null),
                     one -> Objects.requireNonNullElse(one.valuesBehind(), 0L)));
             used.register(rows(all.stream(), ConsumerStatus::retentionUsed));
+            owned.register(rows(all.stream(), one -> one.owner() == null ? 0 : 1));
+            stuck.register(rows(all.stream(), one -> ConsumerHealth.isStuck(one) ? 1 : 0));
+            parked.register(rows(all.stream(), one -> Objects.requireNonNullElse(one.parked(), 0)));
         }, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
     }
 

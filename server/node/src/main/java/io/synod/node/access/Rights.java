@@ -304,6 +304,11 @@ public final class Rights {
         return grant.allows(Access.READ, kind, name);
     }
 
+    /** Returns whether the caller may read a stream; for the empty name, whether it may read the whole log. */
+    public boolean mayReadStream(String name) {
+        return name.isEmpty() ? !isLimited() : mayRead(Kind.STREAM, name);
+    }
+
     /** Returns the prefixes of the readable streams that begin with a prefix. No stream has two of these prefixes. */
     public List<String> streamsWithin(String prefix) {
         return mayRead(Kind.STREAM, prefix) ? List.of(prefix)

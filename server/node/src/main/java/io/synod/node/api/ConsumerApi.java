@@ -29,6 +29,7 @@ import io.synod.cluster.key.HttpRole;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
+import io.synod.node.learner.call.FailureMessages;
 import io.synod.ownership.OperatorCalls;
 import io.synod.ownership.OwnerCalls;
 import io.synod.protocol.LogPosition;
@@ -58,8 +59,12 @@ final class ConsumerApi {
             .curl("curl '{learner}/api/consumers/state?name=billing'")
             .parameter(text(QUERY, "name", NAME).required().example("billing"))
             .limitedBy(request -> request.rights().requireConsumer(Access.READ, request.text("name")))
-            .handledBy(served -> request -> request.json(
-                    served.learner().consumerCalls().read(new ConsumerRequest(request, served.learner()).consumer())));
+            .handledBy(served -> request -> {
+                ConsumerRequest call = new ConsumerRequest(request, served.learner());
+                ConsumerOwnership consumer = served.learner().consumerCalls().read(call.consumer());
+                served.learner().failureMessages().refresh(consumer);
+                call.answer(consumer);
+            });
 
     private static final Call CLAIM = change("claim", "Become the owner of a consumer", "'owner':'shop-1/7f3a'",
             call -> call.learner().consumerCalls().claim(call.consumer(), call.owner(), call.leaseMillis()))
@@ -74,21 +79,21 @@ final class ConsumerApi {
                     "the consumer 'billing' is owned by shop-2/91c0", OWNED, NOT_UPGRADED, TOO_MANY_CONSUMERS);
 
     private static final Call RENEW = withFault(VALUE, change("renew", "Renew the lease of a consumer", OF_OWNER,
-            call -> call.run(OwnerCalls.renew(call.epoch(), call.faultIfAny())).withOnlyDue()))
+            call -> call.report(OwnerCalls.renew(call.epoch(), call.faultIfAny())).withOnlyDue()))
             .describedAs("Succeeds after the lease's end too, unless the epoch has ended. With error or hung it says"
                     + " that the consumer is stuck, and without them that it is not.")
             .unaudited().parameter(EPOCH.required()).problem(409, "The epoch has ended", fenced(), FENCED);
 
     private static final Call RELEASE = withFault(VALUE, change("release", "Give up a consumer",
             "'owner':'shop-1/7f3a'",
-            call -> call.run(OwnerCalls.release(call.owner(), call.epoch(), call.faultIfAny()))))
+            call -> call.report(OwnerCalls.release(call.owner(), call.epoch(), call.faultIfAny()))))
             .describedAs("A standby can then claim it at once. An owner whose epoch has ended calls this too, when its"
                     + " handler has returned. The call changes nothing if the caller has no lease.")
             .unaudited().parameter(OWNER).parameter(EPOCH);
 
     private static final Call PARK = withFault(VALUE.required(), change("park", "Park a value",
             OF_OWNER + ",'position':'1:0'",
-            call -> call.run(OwnerCalls.park(call.epoch(), call.fault())).withOnlyDue()))
+            call -> call.report(OwnerCalls.park(call.epoch(), call.fault())).withOnlyDue()))
             .describedAs("Keeps a reference to a value that the owner is about to pass without handling it. A value"
                     + " that is parked already is no longer due.")
             .unaudited().parameter(EPOCH.required())
@@ -155,10 +160,10 @@ final class ConsumerApi {
                         UNKNOWN)
                 .handledBy(served -> request -> {
                     ConsumerRequest call = new ConsumerRequest(request, served.learner());
+                    call.audit();
                     request.rights().requireConsumer(Access.WRITE, call.consumer());
                     request.requireOnlyDeclared();
-                    request.audit("name=" + call.consumer());
-                    request.json(step.take(call));
+                    call.answer(step.take(call));
                 });
     }
 
@@ -181,7 +186,8 @@ final class ConsumerApi {
     private static Call withFault(Parameter position, Call call) {
         return call.parameter(position).parameter(text(BODY, "stream", "A stream of the value"))
                 .parameter(text(BODY, "error", "The type of the error, in at most 255 bytes. It stays in the log"))
-                .parameter(text(BODY, "message", "The error's message, which learners hold only in memory"))
+                .parameter(text(BODY, "message", "The error's message. Learners hold its first "
+                        + FailureMessages.LENGTH_MAX + " characters, only in memory"))
                 .parameter(flag(BODY, "hung", "The handler does not return"))
                 .parameter(integer(BODY, "attempts", "How often the value was tried"));
     }

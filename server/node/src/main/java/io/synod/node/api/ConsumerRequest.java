@@ -2,6 +2,7 @@ package io.synod.node.api;
 
 import io.synod.answer.ConsumerOwnership;
 import io.synod.cluster.TimeGate;
+import io.synod.node.http.Parameter;
 import io.synod.node.http.Request;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
@@ -14,6 +15,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.StreamLimits;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,34 @@ record ConsumerRequest(Request request, LearnerPart learner) {
 
     ConsumerOwnership run(ConsumerCall call) throws IOException, InterruptedException {
         return learner.consumerCalls().run(consumer(), call);
+    }
+
+    /** Runs a call that may report a fault, and keeps the fault's message. */
+    ConsumerOwnership report(ConsumerCall call) throws IOException, InterruptedException {
+        String message = request.text("message");
+        ConsumerFault fault = message.isEmpty() ? null : fault();
+        ConsumerOwnership answer = run(call);
+        if (fault != null) {
+            learner.failureMessages().report(answer, fault, message);
+        }
+        return answer;
+    }
+
+    /** Answers with as much of the failures as the caller may see. */
+    void answer(ConsumerOwnership consumer) throws IOException {
+        request.json(learner.failureMessages().shown(consumer, request.rights()::mayReadStream));
+    }
+
+    /** Says in the audit log what is asked. The name comes last, since a long line is cut. */
+    void audit() throws IOException {
+        StringBuilder asked = new StringBuilder();
+        for (Parameter parameter : Objects.requireNonNull(request.call()).parameters()) {
+            String name = parameter.name();
+            if (List.of("from", "log", "position").contains(name) && request.find(name) != null) {
+                asked.append(name).append('=').append(request.text(name)).append(' ');
+            }
+        }
+        request.audit(asked + "name=" + consumer());
     }
 
     String consumer() throws IOException {

@@ -65,6 +65,9 @@ final class PeerApi {
                     .parameter(number(QUERY, "last", "The last instance that the origins must cover").required())
                     .handledBy(served -> request -> server(served).origins(request.number("first"),
                             request.number("last"), request.exchange())),
+            call("GET", "/peer/failures", "transferFailures", "The messages of consumers' failures").sealed()
+                    .handledBy(served -> request -> server(served).failures(served.learner().failureMessages().held(),
+                            request.exchange())),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> request -> request.bytes(served.learner().states().newest())),
             call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")

@@ -231,8 +231,8 @@ public final class ReadApi {
 
     static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")
             .at(LEARNER).limitedByHandler()
-            .describedAs("Each named position, and how far it is behind at this learner. POST /api/appends creates,"
-                    + " moves and deletes consumers.")
+            .describedAs("Each named position, how far it is behind at this learner, its owner and its last failure."
+                    + " POST /api/appends moves consumers.")
             .curl("curl {learner}/api/consumers")
             .answer(200, "The consumers",
                     json(ConsumerList.class,
@@ -242,8 +242,9 @@ public final class ReadApi {
             .handledBy(served -> request -> {
                 ConsumerList all = served.learner().consumers().list();
                 Rights rights = request.rights();
-                request.json(new ConsumerList(all.logId(),
-                        all.consumers().stream().filter(one -> rights.mayRead(Kind.CONSUMER, one.name())).toList()));
+                request.json(new ConsumerList(all.logId(), served.learner().failureMessages().shown(
+                        all.consumers().stream().filter(one -> rights.mayRead(Kind.CONSUMER, one.name())).toList(),
+                        rights::mayReadStream)));
             });
 
     static final List<Call> ALL = List.of(VALUES, WEB_SOCKET, POSITION, STREAMS, CONSUMERS);

@@ -15,6 +15,7 @@ import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ErasureCalls;
+import io.synod.node.learner.call.FailureMessages;
 import io.synod.node.learner.call.LogStates;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.OwnAppends;
@@ -31,6 +32,7 @@ import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.CheckpointFetcher;
 import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.ErasureFetcher;
+import io.synod.node.learner.peer.FailureFetcher;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
 import io.synod.node.learner.peer.PeerSeals;
@@ -83,6 +85,8 @@ public final class LearnerPart implements RolePart {
     private final StreamIndex index;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
+    private final FailureFetcher failureFetcher;
+    private final FailureMessages failureMessages;
     private final LogSummaries summaries;
     private final Trims trims;
     private final ErasureCalls erasures;
@@ -150,7 +154,9 @@ public final class LearnerPart implements RolePart {
         log.fenceBy(consumers::requireEpoch);
         this.consumerCalls = new ConsumerCalls(consumers,
                 new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);
-        this.summaries = new LogSummaries(consumers, log, store, index, kept, onDisk);
+        this.failureFetcher = new FailureFetcher(log, peers);
+        this.failureMessages = new FailureMessages(log, failureFetcher::fetch);
+        this.summaries = new LogSummaries(consumers, failureMessages, log, store, index, kept, onDisk);
         TrimRequests trimRequests = new TrimRequests(role, scheduler);
         this.trims = new Trims(loop, trimRequests, configuration.id(),
                 () -> host.memberships().get().newest().layout().learners(), configuration.excludeAfter());
@@ -321,6 +327,10 @@ public final class LearnerPart implements RolePart {
         return consumerCalls;
     }
 
+    public FailureMessages failureMessages() {
+        return failureMessages;
+    }
+
     public StreamIndex index() {
         return index;
     }
@@ -418,6 +428,7 @@ public final class LearnerPart implements RolePart {
             retentionFetcher.stop();
             retention.stop();
         }
+        failureFetcher.stop();
         inherited.stop();
         erasureFetcher.stop();
         eraser.close();

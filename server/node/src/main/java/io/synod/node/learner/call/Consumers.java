@@ -114,7 +114,7 @@ public final class Consumers {
     private static ConsumerOwnership.ParkedValue parkedValue(ConsumerState.Parked parked) {
         ConsumerFault fault = parked.fault();
         return new ConsumerOwnership.ParkedValue(fault.position().toString(), told(fault.stream()), told(fault.error()),
-                fault.attempts(), timeOf(parked.millis()), parked.isDue());
+                null, fault.attempts(), timeOf(parked.millis()), parked.isDue());
     }
 
     private static @Nullable ConsumerFailure failureOf(ConsumerState state) {
@@ -148,7 +148,7 @@ public final class Consumers {
         String movedAt = timeOf(consumer.movedMillis());
         if (consumer.isOfImport()) {
             return new ConsumerStatus(consumer.name(), position.toString(), movedAt, 0, 0L, true, 0, null, null, null,
-                    null);
+                    null, ConsumerStatus.State.UNOWNED);
         }
         boolean retained = position.instance() >= log.first();
         long instances = Math.max(0, log.last() + 1 - position.instance());
@@ -164,6 +164,17 @@ public final class Consumers {
         return new ConsumerStatus(consumer.name(), position.toString(), movedAt,
                 instances, distance == null ? null : distance.values(), retained, retained ? Math.min(1, used) : 1,
                 owner == null ? null : owner.name(), consumer.epoch() == 0 ? null : consumer.epoch(),
-                failureOf(consumer), consumer.parked().isEmpty() ? null : consumer.parked().size());
+                failureOf(consumer), consumer.parked().isEmpty() ? null : consumer.parked().size(), stateOf(seen));
+    }
+
+    private static ConsumerStatus.State stateOf(ConsumerCall.Seen seen) {
+        ConsumerFault fault = seen.state().fault();
+        if (fault != null) {
+            return fault.isHung() ? ConsumerStatus.State.HUNG : ConsumerStatus.State.STUCK;
+        }
+        if (seen.isLeased()) {
+            return ConsumerStatus.State.RUNNING;
+        }
+        return seen.state().owner() == null ? ConsumerStatus.State.UNOWNED : ConsumerStatus.State.ABANDONED;
     }
 }

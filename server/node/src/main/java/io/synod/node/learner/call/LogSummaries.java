@@ -3,6 +3,7 @@ package io.synod.node.learner.call;
 import io.synod.answer.ConsumerStatus;
 import io.synod.answer.LogSummary;
 import io.synod.cluster.RetentionLimits;
+import io.synod.health.ConsumerHealth;
 import io.synod.learner.state.LogRetention;
 import io.synod.logging.Logger;
 import io.synod.node.learner.index.StreamIndex;
@@ -38,6 +39,7 @@ public final class LogSummaries {
     public record Recent(LogSummary summary, List<ConsumerStatus> consumers) {}
 
     private final Consumers consumers;
+    private final FailureMessages messages;
     private final DeliveredLog log;
     private final LearnerStore store;
     private final StreamIndex index;
@@ -48,8 +50,9 @@ public final class LogSummaries {
     private @Nullable Thread counting;
 
     /** @param onDisk null for a learner in memory */
-    public LogSummaries(Consumers consumers, DeliveredLog log, LearnerStore store, StreamIndex index,
-            Supplier<Retention> retention, @Nullable KeptRetention onDisk) {
+    public LogSummaries(Consumers consumers, FailureMessages messages, DeliveredLog log, LearnerStore store,
+            StreamIndex index, Supplier<Retention> retention, @Nullable KeptRetention onDisk) {
+        this.messages = messages;
         this.index = index;
         this.onDisk = onDisk;
         this.consumers = consumers;
@@ -68,7 +71,10 @@ public final class LogSummaries {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return recent;
+        // The messages are added only now, since a count may be older than an erasure.
+        Recent last = recent;
+        return last == null ? null
+                : new Recent(last.summary.with(messages.shown(last.summary.consumers(), any -> true)), last.consumers);
     }
 
     private synchronized @Nullable Thread startIfDue() {
@@ -84,7 +90,8 @@ public final class LogSummaries {
         try {
             List<ConsumerStatus> all = consumers.list().consumers();
             long millis = LogSearch.millisFrom(log, log.first());
-            Comparator<ConsumerStatus> urgency = Comparator.comparingDouble(ConsumerStatus::retentionUsed)
+            Comparator<ConsumerStatus> urgency = Comparator.comparingInt(ConsumerHealth::urgency)
+                    .thenComparingDouble(ConsumerStatus::retentionUsed)
                     .thenComparingLong(ConsumerStatus::instancesBehind);
             StorageState disk = store.state();
             Retention limits = retention.get();

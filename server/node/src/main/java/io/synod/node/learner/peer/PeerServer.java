@@ -223,6 +223,12 @@ public final class PeerServer {
         writeLines(record.spans(after, through, ERASURES_MAX).stream().map(ErasureLines::of), exchange);
     }
 
+    /** Writes the messages of consumers' failures. */
+    public void failures(List<FailureMessage> messages, PeerExchange exchange) throws IOException {
+        requireTrusted();
+        writeLines(messages.stream().map(FailureMessage::toLine), exchange);
+    }
+
     /** Writes the origins of streams; nothing if they do not cover the instances from one through another. */
     public void origins(long first, long last, PeerExchange exchange) throws IOException {
         enter();

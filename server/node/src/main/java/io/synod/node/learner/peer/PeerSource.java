@@ -300,6 +300,17 @@ final class PeerSource {
         }
     }
 
+    /** Returns the messages of failures that the peer holds. */
+    List<FailureMessage> failures(LogId log) throws IOException {
+        try (Answer answer = get("/peer/failures")) {
+            List<String> lines = lines(answer);
+            requireLog(log, logId(answer.response));
+            return lines.stream().map(FailureMessage::ofLine).toList();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its messages of failures cannot be understood", e);
+        }
+    }
+
     private static List<String> lines(Answer answer) throws IOException {
         try (InputStream body = answer.body()) {
             byte[] lines = body.readAllBytes();
