@@ -33,8 +33,8 @@ def append(log: synod.Log[Any], request: Request) -> list[dict[str, object]]:
 def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
     """Returns what makes a call, and what cancels it."""
 
-    def give(entry: synod.Entry[Any]) -> None:
-        wire.tell(request, event=wire.entry_json(entry))
+    def give(entry: synod.Entry[Any], **members: object) -> None:
+        wire.tell(request, event=wire.entry_json(entry) | members)
 
     match request["call"]:
         case "append":
@@ -65,11 +65,17 @@ def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
                     give(entry)
 
             return follow, follower.close
+        case "consumerPosition":
+            return lambda: wire.position_json(log.consumer(request["consumer"]).position()), None
+        case "resetConsumer":
+            return lambda: log.consumer(request["consumer"]).reset(wire.target_of(request)), None
+        case "deleteConsumer":
+            return lambda: log.consumer(request["consumer"]).delete(), None
         case "forEach":
-            consumer = log.consumer(request["consumer"], request["stream"])
-            return partial(consumer.for_each, give), consumer.close
+            consumer = log.consumer(request["consumer"], request["stream"], **wire.lease_of(request))
+            return partial(consumer.for_each, lambda entry: give(entry, epoch=consumer.epoch)), consumer.close
         case "process":
-            consumer = log.consumer(request["consumer"], request["stream"])
+            consumer = log.consumer(request["consumer"], request["stream"], **wire.lease_of(request))
             return partial(consumer.process, partial(wire.copy, request)), consumer.close
     raise ValueError(f"there is no call {request['call']}")
 

@@ -6,7 +6,7 @@ import logging
 import sys
 import threading
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 import synod
 
@@ -47,6 +47,18 @@ def options_of(request: Request) -> dict[str, Any]:
 
 def start_of(request: Request) -> synod.Position | None:
     return None if request["from"] is None else synod.Position.parse(request["from"])
+
+
+def lease_of(request: Request) -> dict[str, float]:
+    return {"lease": request["leaseMillis"] / 1000} if "leaseMillis" in request else {}
+
+
+def target_of(request: Request) -> synod.Position | Literal["earliest", "latest"]:
+    return request["to"] if request["to"] in ("earliest", "latest") else synod.Position.parse(request["to"])
+
+
+def position_json(position: synod.Position | None) -> str | None:
+    return None if position is None else str(position)
 
 
 def up_to_of(request: Request) -> list[synod.Position]:

@@ -23,8 +23,8 @@ async def append(log: aio.Log[Any], one: Request) -> dict[str, object]:
 
 
 async def make(request: Request) -> object:
-    def give(entry: synod.Entry[Any]) -> None:
-        wire.tell(request, event=wire.entry_json(entry))
+    def give(entry: synod.Entry[Any], **members: object) -> None:
+        wire.tell(request, event=wire.entry_json(entry) | members)
 
     client = wire.client_of(request)
     if client not in logs:
@@ -56,11 +56,21 @@ async def make(request: Request) -> object:
             cancellable[request["id"]] = follower
             async for entry in follower:
                 give(entry)
+        case "consumerPosition":
+            return wire.position_json(await log.consumer(request["consumer"]).position())
+        case "resetConsumer":
+            await log.consumer(request["consumer"]).reset(wire.target_of(request))
+        case "deleteConsumer":
+            await log.consumer(request["consumer"]).delete()
         case "forEach":
-            cancellable[request["id"]] = consumer = log.consumer(request["consumer"], request["stream"])
-            await consumer.for_each(give)
+            cancellable[request["id"]] = consumer = log.consumer(
+                request["consumer"], request["stream"], **wire.lease_of(request)
+            )
+            await consumer.for_each(lambda entry: give(entry, epoch=consumer.epoch))
         case "process":
-            cancellable[request["id"]] = consumer = log.consumer(request["consumer"], request["stream"])
+            cancellable[request["id"]] = consumer = log.consumer(
+                request["consumer"], request["stream"], **wire.lease_of(request)
+            )
             await consumer.process(partial(wire.copy, request))
         case unknown:
             raise ValueError(f"there is no call {unknown}")

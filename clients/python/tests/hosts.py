@@ -11,6 +11,7 @@ from time import monotonic
 from typing import Any, Literal
 from urllib.parse import parse_qs, urlsplit
 
+from owners import MockOwners
 from websockets.frames import Frame, Opcode
 from websockets.protocol import Protocol, Side
 from websockets.utils import accept_key
@@ -55,6 +56,7 @@ class MockLog:
         self.appends: list[Json] = []
         self.keys: dict[str, tuple[int, Json]] = {}
         self.consumers: dict[str, str] = {}
+        self.owners = MockOwners(self.consumers)
         self.missing: list[str] = []
         """The members that have not finished the erasures."""
         self._kept = 0
@@ -114,14 +116,18 @@ class MockLog:
                 is_same = earlier["values"] == append["values"]
                 return {"instance": instance, "index": 0} if is_same else {"problem": "key-of-another-value"}
             if conflicts := self._conflicts(append):
-                return {"problem": "conflict", "logId": self.id, "conflicts": conflicts}
+                fenced = any(self.owners.fences(one["consumer"], one.get("epoch")) for one in append.get("moves", []))
+                return {"problem": "conflict", "logId": self.id, "conflicts": conflicts, "fenced": fenced}
             self.last += 1
             self.keys[key] = self.last, append
             self.appends.append(append)
             self._times[self.last] = self.time
             stamp = {"instance": self.last, "time": self.time.isoformat()}
             self.entries += [{**one, **stamp, "index": i} for i, one in enumerate(append["values"])]
-            self.consumers |= {move["consumer"]: move["to"] for move in append.get("moves", [])}
+            for move in append.get("moves", []):
+                self.consumers[move["consumer"]] = move["to"]
+                if move["to"] is None:
+                    del self.consumers[move["consumer"]]
             self.changed.notify_all()
             return {"instance": self.last, "index": 0}
 
@@ -131,7 +137,8 @@ class MockLog:
             for entry in self._select([condition["stream"]], _place(condition["unchangedSince"]))[:1]:
                 conflicts.append({**condition, "actual": f"{entry['instance']}:{entry['index']}"})
         for move in append.get("moves", []):
-            if (actual := self.consumers.get(move["consumer"])) != move["from"]:
+            actual = self.consumers.get(move["consumer"])
+            if actual != move["from"] or self.owners.fences(move["consumer"], move.get("epoch")):
                 conflicts.append({**move, "actual": actual})
         return conflicts
 
@@ -157,6 +164,8 @@ class MockLog:
                 return [entry for entry in selected if frozen_at is None or entry["instance"] <= frozen_at]
 
             values = self.changed.wait_for(found, int(query["wait"][0]) / 1_000)
+            if "consumer" in query and self.owners.fences(query["consumer"][0], int(query["epoch"][0])):
+                return {"problem": "fenced"}
             last = frozen_at or self.last
             after = (values[3]["instance"], values[3]["index"]) if len(values) > 3 else max(start, (last + 1, 0))
             ends = {"next": f"{after[0]}:{after[1]}", "firstInstance": self.first, "lastInstance": last}
@@ -311,6 +320,12 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer(log.erasure(log.last if any("erased" in entry for entry in log.entries) else 0))
         elif url.path.startswith("/api/erasures/"):
             self._answer(log.erasure(int(url.path.rpartition("/")[2])))
+        elif url.path.startswith("/api/consumers/") and host.serves_reads:
+            host.has_quorum.wait()
+            call = json.loads(body) if body else {"name": parse_qs(url.query)["name"][0]}
+            with log.changed:
+                answer = log.owners.answer(url.path.rpartition("/")[2], call, log.last)
+            self._answer({"logId": log.id} | answer)
         elif url.path == "/api/consumers" and host.serves_reads:
             consumers = [{"name": name, "position": place} for name, place in log.consumers.items()]
             self._answer({"logId": log.id, "consumers": consumers})

@@ -99,7 +99,8 @@ def test_process_calls_the_step_again_when_its_condition_fails(log: synod.Log[in
     assert log.stream("out").read().values == [0, 1]
 
 
-def test_a_consumer_that_was_moved_by_another_ends_with_a_conflict(log: synod.Log[int], stored: MockLog) -> None:
+def test_a_consumer_without_an_owner_fails_if_another_has_moved_it(log: synod.Log[int], stored: MockLog) -> None:
+    stored.owners.cluster = "0.4.0"
     log.append(1)
 
     def step(_: synod.Entry[int]) -> synod.Append[int]:
@@ -113,11 +114,13 @@ def test_a_consumer_that_was_moved_by_another_ends_with_a_conflict(log: synod.Lo
 
 
 def test_a_consumer_does_not_pass_an_undecodable_value(log: synod.Log[int], stored: MockLog) -> None:
-    stored.write({"values": [{"value": "1"}, {"value": "{"}]}, "k")
+    stored.write({"values": [{"value": "1"}, {"value": "{", "streams": ["in"]}]}, "k")
     consumer = log.consumer("c")
     with pytest.raises(synod.DecodeError) as raised:
         consumer.for_each(lambda _: None)
     assert consumer.position() == raised.value.position
+    assert "/2:1 in 'in'" in str(raised.value)
+    assert stored.owners.of["c"].failure == ["2:1", "in", "DecodeError"]
 
 
 def test_an_async_handler_is_refused_and_not_skipped(log: synod.Log[int], stored: MockLog) -> None:

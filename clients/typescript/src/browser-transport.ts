@@ -13,6 +13,10 @@ export class BrowserTransport implements Transport {
     }
   }
 
+  processName(): string {
+    return 'browser';
+  }
+
   async request({ method, url, headers, body, signal }: HttpRequest): Promise<HttpAnswer> {
     const authorization = this.tokens.authorization();
     try {

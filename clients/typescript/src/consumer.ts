@@ -1,59 +1,98 @@
-import { type Conditions, encodeAppend, LABELS, type Labels, requireKnown, type Values } from './append.js';
-import type { Appender } from './appender.js';
-import type { Cluster } from './cluster.js';
+import { requireKnown } from './append.js';
+import { Claim } from './claim.js';
 import type { Codec } from './codec.js';
-import { Cursor } from './cursor.js';
-import { decodeEntry, type Entry } from './entry.js';
-import { ConflictError, NotSubmittedError, UnavailableError, UnknownOutcomeError } from './errors.js';
-import { Pace } from './pace.js';
+import { type ConsumerCalls, positionOf } from './consumer-calls.js';
+import { Run, type Step } from './consumer-run.js';
+import type { Entry } from './entry.js';
+import { InvalidRequestError, type UnavailableError } from './errors.js';
 import { Position } from './position.js';
-import { conflictPauseMillis, pause } from './signals.js';
 
-/** What {@link Consumer.process} appends for an entry. */
-export interface Result<T> extends Labels, Conditions {
-  readonly values: Values<T>;
+export interface ConsumerOptions {
+  /** For how many milliseconds standbys wait for a silent owner, from 1,000 to 3,600,000. The default is 10,000. */
+  readonly lease?: number | undefined;
+  /** After how many milliseconds with one entry a handler is reported as hung. The default is 60,000. */
+  readonly hungAfter?: number | undefined;
 }
 
-/** Returns the result of an entry; undefined or null if there is nothing to append. */
-export type Step<T> = (entry: Entry<T>) => Result<T> | undefined | null | PromiseLike<Result<T> | undefined | null>;
-
 export interface ConsumeOptions {
-  /** Ends the run after the present entry. The call then stores the position, and resolves. */
+  /** Ends the run after the present entry. The call then stores the position, releases, and resolves. */
   readonly signal?: AbortSignal | undefined;
   /** Called each time no host has served the consumer for the connection's timeout. It goes on unless this throws. */
   readonly onUnavailable?: ((error: UnavailableError) => void) | undefined;
 }
 
-const RESULT_MEMBERS = ['values', ...LABELS, 'ifUnchanged'];
-const RETRY_MILLIS = 200;
+interface Abortable {
+  readonly signal?: AbortSignal | undefined;
+}
 
-/** A reader whose position is stored in the log under a name. A new one begins at the earliest retained value. */
+/**
+ * A reader whose position is stored in the log under a name. A new one begins at the earliest retained value. One run
+ * at a time owns the name, and all others stand by.
+ */
 export class Consumer<T> {
+  readonly name: string;
+  readonly streams: readonly string[];
+  readonly #times: { lease: number; hungAfter: number };
+  #epoch = 0;
+  #hasWarned = false;
+
   /** @internal */
   constructor(
-    /** @internal */ readonly cluster: Cluster,
-    /** @internal */ readonly appender: Appender,
-    /** @internal */ readonly codec: Codec<T>,
-    readonly name: string,
-    readonly streams: readonly string[],
-  ) {}
+    private readonly calls: ConsumerCalls,
+    private readonly codec: Codec<T>,
+    private readonly claims: Set<Claim>,
+    options: ConsumerOptions,
+  ) {
+    requireKnown(options, ['lease', 'hungAfter']);
+    const { lease = 10_000, hungAfter = 60_000 } = options;
+    if (!Number.isInteger(lease) || lease < 1000 || lease > 3_600_000) {
+      throw new InvalidRequestError(`lease is ${lease}; it must be 1,000 to 3,600,000 whole milliseconds`);
+    }
+    if (!(hungAfter > 0)) throw new InvalidRequestError(`hungAfter is ${hungAfter}; it must be above 0 milliseconds`);
+    this.name = calls.name;
+    this.streams = calls.streams;
+    this.#times = { lease, hungAfter };
+  }
+
+  /**
+   * The epoch under which this object last called a handler. Every later owner has a higher one, so a database can use
+   * it as a fencing number. It is 0 before the first entry, and in a cluster below protocol level 5.
+   */
+  get epoch(): number {
+    return this.#epoch;
+  }
 
   /** Returns where the consumer continues, after every move that was acknowledged; undefined if it does not exist. */
-  async position({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<Position | undefined> {
-    interface Listing { logId: string; consumers: { name: string; position: string }[] }
-    return this.cluster.call('read', { deadline: this.cluster.deadline(), signal }, async (origin, abort) => {
-      await this.cluster.readIndex(origin, abort);
-      const { logId, consumers } = await this.cluster.get<Listing>(origin, '/api/consumers', abort);
-      const found = consumers.find(({ name }) => name === this.name);
-      return found && Position.parse(`${logId}/${found.position}`);
-    });
+  async position({ signal }: Abortable = {}): Promise<Position | undefined> {
+    return positionOf(await this.calls.state({ deadline: this.calls.cluster.deadline(), signal }));
+  }
+
+  /**
+   * Creates the consumer or sets its position, whoever owns it. The owner's run rejects with a `ConflictError`.
+   *
+   * @throws UnknownOutcomeError if the change may be in the log
+   * @throws LogGoneError, OtherLogError, UnavailableError
+   */
+  async reset(to: Position | 'earliest' | 'latest', options: Abortable = {}): Promise<void> {
+    requireKnown(options, ['signal']);
+    if (!(to instanceof Position) && !['earliest', 'latest'].includes(to)) {
+      throw new InvalidRequestError("a consumer is reset to a Position, 'earliest' or 'latest'");
+    }
+    await this.calls.reset(to, options.signal);
+  }
+
+  /** Like {@link reset}, but deletes the consumer, if it exists. */
+  async delete(options: Abortable = {}): Promise<void> {
+    requireKnown(options, ['signal']);
+    await this.calls.reset(undefined, options.signal);
   }
 
   /**
    * Passes each entry to the handler, and awaits it. The position is stored about once a second, so after a crash the
    * last entries come again. If the handler throws, the call rejects, and the next run begins with that entry.
+   * The call stands by while another run owns the consumer, also after that run has taken it over.
    *
-   * @throws ConflictError if another reader or an operator has moved the consumer
+   * @throws ConflictError if the consumer is reset or deleted while this run owns it
    * @throws LogGoneError, OtherLogError, DecodeError
    */
   forEach(handler: (entry: Entry<T>) => unknown, options: ConsumeOptions = {}): Promise<void> {
@@ -67,122 +106,35 @@ export class Consumer<T> {
    * Reads as {@link forEach} does, and appends each entry's result exactly once: the consumer moves past the entry in
    * the same atomic append. If a condition of the result fails, `step` is called again with the same entry.
    */
-  process(step: Step<T>, options: ConsumeOptions = {}): Promise<void> {
-    return new Run(this, step, options).toTheEnd();
-  }
-}
-
-/** One run of a consumer. */
-class Run<T> {
-  readonly #pace = new Pace(performance.now());
-  #stored: Position | undefined;
-  /** The position after the last entry that was handled without a result, until a move has passed it. */
-  #handled: Position | undefined;
-
-  constructor(
-    private readonly consumer: Consumer<T>,
-    private readonly step: Step<T>,
-    private readonly options: ConsumeOptions,
-  ) {}
-
-  #isStopping(): boolean {
-    return this.options.signal?.aborted === true || this.consumer.appender.isClosing;
-  }
-
-  async toTheEnd(): Promise<void> {
-    requireKnown(this.options, ['signal', 'onUnavailable']);
-    this.consumer.cluster.closed.throwIfAborted();
-    if (await this.#load()) await this.#consume();
-    await this.#storeHandled();
-  }
-
-  /** Fetches the stored position, and returns false if the run was stopped first. */
-  async #load(): Promise<boolean> {
-    for (;;) {
+  async process(step: Step<T>, options: ConsumeOptions = {}): Promise<void> {
+    requireKnown(options, ['signal', 'onUnavailable']);
+    const { cluster, appender } = this.calls;
+    cluster.closed.throwIfAborted();
+    const random = Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(16)).join('');
+    const { signal, onUnavailable } = options;
+    const terms = { ...this.#times, signal, onUnavailable, owner: `${cluster.transport.processName()}/${random}` };
+    while (!signal?.aborted && !appender.isClosing) {
+      const claim = new Claim(this.calls, terms);
+      this.claims.add(claim);
       try {
-        this.#stored = await this.consumer.position(this.options);
-        return true;
-      } catch (error) {
-        if (this.#isStopping()) return false;
-        if (!(error instanceof UnavailableError)) throw error;
-        this.options.onUnavailable?.(error);
+        const granted = await claim.acquire();
+        if (granted === undefined) return;
+        if (claim.epoch === 0) this.#warnOnce();
+        await new Run(this.calls, this.codec, claim, (entry) => {
+          this.#epoch = claim.epoch;
+          return step(entry);
+        }, terms).toTheEnd(granted);
+      } finally {
+        await claim.release();
+        this.claims.delete(claim);
       }
     }
   }
 
-  async #consume(): Promise<void> {
-    const { signal, onUnavailable } = this.options;
-    const cursor = new Cursor(this.consumer.cluster, this.consumer.streams, this.#stored ?? 'earliest');
-    for (let page; (page = await cursor.pageUntilStopped(signal, onUnavailable));) {
-      const { log } = page.next;
-      for (const raw of page.values) {
-        if (!await this.#handle(() => decodeEntry(this.consumer.codec, log, raw))) return;
-        if (this.#handled !== undefined) await this.#moveIfDue(this.#handled);
-      }
-      await this.#moveIfDue(page.next);
-    }
-  }
-
-  /** Handles one entry, and returns false if the run was stopped first. */
-  async #handle(decode: () => Entry<T>): Promise<boolean> {
-    for (let conflicts = 1; !this.#isStopping(); conflicts++) {
-      let entry, result;
-      try {
-        entry = decode();
-        result = await this.step(entry) ?? undefined;
-        if (result !== undefined) requireKnown(result, RESULT_MEMBERS);
-      } catch (error) {
-        // The application's error matters more than a position that could not be stored, which only repeats entries.
-        await this.#storeHandled(true).catch(() => undefined);
-        throw error;
-      }
-      if (result === undefined) {
-        this.#handled = entry.position.next();
-        return true;
-      }
-      if (await this.#move(entry.position.next(), result)) return true;
-      await pause(conflictPauseMillis(conflicts), this.options.signal);
-    }
-    return false;
-  }
-
-  async #moveIfDue(reached: Position): Promise<void> {
-    const lag = reached.instance - (this.#stored?.instance ?? -Infinity);
-    if (this.#pace.isDue(this.#handled !== undefined, lag, performance.now())) await this.#move(reached);
-  }
-
-  async #storeHandled(isEnding = false): Promise<void> {
-    if (this.#handled !== undefined) await this.#move(this.#handled, undefined, isEnding);
-  }
-
-  /** Moves the consumer, together with a result. Returns false if a condition fails, or if the log is closed. */
-  async #move(to: Position, result?: Result<T>, isEnding = false): Promise<boolean> {
-    const { appender, codec, name } = this.consumer;
-    const move = { consumer: name, from: this.#stored, to };
-    const append = encodeAppend(codec, result === undefined ? [] : result.values, result ?? {}, move);
-    // A move succeeds only once, so it is safe to repeat even after an unknown outcome.
-    for (let mayBeDone = false; ;) {
-      if (appender.isClosing) return false;
-      try {
-        await appender.append(append, undefined, undefined);
-        break;
-      } catch (error) {
-        if (error instanceof ConflictError) {
-          const own = error.conflicts.find(({ kind }) => kind === 'consumer');
-          if (own === undefined) return false;
-          if (mayBeDone && own.actual?.place === to.place) break;
-          throw error;
-        }
-        const isOutage = error instanceof UnknownOutcomeError || error instanceof NotSubmittedError;
-        if (!isOutage || isEnding || this.#isStopping()) throw error;
-        mayBeDone ||= error instanceof UnknownOutcomeError;
-        this.options.onUnavailable?.(new UnavailableError(error.message, { cause: error }));
-        await pause(RETRY_MILLIS, this.options.signal);
-      }
-    }
-    this.#pace.moved(result !== undefined || this.#handled !== undefined, performance.now());
-    this.#stored = to;
-    this.#handled = undefined;
-    return true;
+  #warnOnce(): void {
+    if (this.#hasWarned) return;
+    this.#hasWarned = true;
+    console.warn('%s', `The consumer ${JSON.stringify(this.name)} has no owner, because the cluster is below protocol`
+      + ' level 5. Run only one instance of it.');
   }
 }

@@ -57,6 +57,7 @@ export class Cursor {
   #seen = { instance: 0, at: -Infinity };
   #isCurrent = false;
   #hasReachedTime = false;
+  #fence: [string, string][] = [];
 
   /**
    * @param from undefined for the beginning of the log. Retention must then have dropped no value of the streams
@@ -76,6 +77,11 @@ export class Cursor {
       throw new InvalidRequestError("from must be a Position, a valid Date, 'earliest' or 'latest'");
     }
     this.#next = next ?? (from instanceof Position ? from : undefined);
+  }
+
+  /** Makes pages fail with a FencedError once the consumer has a higher epoch. */
+  fenceBy(consumer: string, epoch: number): void {
+    this.#fence = [['consumer', consumer], ['epoch', String(epoch)]];
   }
 
   /** Whether the pages so far have all that was acknowledged before the first of them was asked for. */
@@ -163,7 +169,7 @@ export class Cursor {
   }
 
   async #fetch(origin: string, waitMillis: number, confirms: boolean, signal: AbortSignal): Promise<RawPage> {
-    const query = new URLSearchParams(this.streams.map((stream) => ['stream', stream]));
+    const query = new URLSearchParams([...this.streams.map((stream) => ['stream', stream]), ...this.#fence]);
     if (this.#next !== undefined) query.set('log', this.#next.log);
     query.set('from', this.#next?.place
       ?? (this.from instanceof Date ? this.from.toISOString() : this.from === 'latest' ? 'latest' : 'earliest'));

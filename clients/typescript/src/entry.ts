@@ -39,7 +39,7 @@ export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry): Ent
   if (raw.erased) {
     const entry = {
       get value(): never {
-        throw new DecodeError(`the value at ${position.toString()} is erased; check entry.erased first`, position);
+        throw undecodable(position, streams, 'is erased; check entry.erased first');
       },
       erased: true, position, time, streams, headers,
     };
@@ -50,7 +50,11 @@ export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry): Ent
     const value = codec.decode(raw.encoding === undefined ? utf8.encode(raw.value) : fromBase64(raw.value));
     return { value, erased: false, position, time, streams, headers };
   } catch (cause) {
-    throw new DecodeError(`the value at ${position.toString()} cannot be decoded: ${messageOf(cause)}`, position,
-      { cause });
+    throw undecodable(position, streams, `cannot be decoded: ${messageOf(cause)}`, { cause });
   }
+}
+
+function undecodable(position: Position, streams: string[], why: string, options?: ErrorOptions): DecodeError {
+  const where = streams.length === 0 ? '' : ` in ${streams.map((stream) => `'${stream}'`).join(', ')}`;
+  return new DecodeError(`the value at ${position.toString()}${where} ${why}`, position, options, streams);
 }

@@ -63,7 +63,9 @@ export class InvalidRequestError extends SynodError {
 export class DecodeError extends SynodError {
   override name = 'DecodeError';
 
-  constructor(message: string, readonly position: Position, options?: ErrorOptions) {
+  constructor(
+    message: string, readonly position: Position, options?: ErrorOptions, readonly streams: readonly string[] = [],
+  ) {
     super(message, options);
   }
 }

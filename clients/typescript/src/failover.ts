@@ -18,6 +18,8 @@ export interface Limits {
   readonly signal?: AbortSignal | undefined;
   /** How long a healthy host may hold back its answer. */
   readonly waitMillis?: number;
+  /** Takes the place of {@link HEDGE_MILLIS}. */
+  readonly hedgeMillis?: number;
   /** Whether the call fails at once if no host can be reached. */
   readonly failsFast?: boolean;
 }
@@ -90,7 +92,8 @@ export class Failover<R> {
       this.#timeoutMillis *= 2;
       earlier.abort.abort();
     }
-    this.#timer = setTimeout(() => this.#askNext(), HEDGE_MILLIS + (this.limits.waitMillis ?? 0));
+    const { hedgeMillis = HEDGE_MILLIS, waitMillis = 0 } = this.limits;
+    this.#timer = setTimeout(() => this.#askNext(), hedgeMillis + waitMillis);
     void this.#ask(origin);
   }
 

@@ -3,9 +3,11 @@ import {
   type AppendOptions, encodeAppend, isText, LABELS, requireKnown, requireNames, requireWholeNames, type Values,
 } from './append.js';
 import { Appender } from './appender.js';
+import type { Claim } from './claim.js';
 import { Cluster } from './cluster.js';
 import { type Codec, json } from './codec.js';
-import { Consumer } from './consumer.js';
+import { Consumer, type ConsumerOptions } from './consumer.js';
+import { ConsumerCalls } from './consumer-calls.js';
 import {
   awaitErasure, type AwaitErasureOptions, erase, type Erasure, erasure, type ErasureOptions, type NewErasure,
 } from './erasure.js';
@@ -40,6 +42,7 @@ export class Log<T> {
   readonly #appender: Appender;
   readonly #codec: Codec<T>;
   readonly #queues: Queues = new Map();
+  readonly #claims = new Set<Claim>();
 
   private constructor(cluster: Cluster, codec: Codec<T>) {
     this.#cluster = cluster;
@@ -162,19 +165,21 @@ export class Log<T> {
   }
 
   /** Returns the consumer of that name. It reads the streams that {@link stream} would select. */
-  consumer(name: string, streams: readonly string[] = []): Consumer<T> {
+  consumer(name: string, streams: readonly string[] = [], options: ConsumerOptions = {}): Consumer<T> {
     if (!isText(name) || !/^\P{Cc}+$/u.test(name) || new TextEncoder().encode(name).length > 255) {
       throw new InvalidRequestError("a consumer's name must have 1 to 255 bytes of UTF-8, without control characters");
     }
-    return new Consumer(this.#cluster, this.#appender, this.#codec, name, requireNames(streams));
+    const calls = new ConsumerCalls(this.#cluster, this.#appender, name, requireNames(streams));
+    return new Consumer(calls, this.#codec, this.#claims, options);
   }
 
   /**
    * Waits for the outcomes of all appends, and closes the connections. Followers and consumers end. A consumer stores
-   * its last position only if its own signal has ended it before.
+   * its last position only if its own signal has ended it before. It is released if its handler returns within 1 s.
    */
   async close(): Promise<void> {
     await this.#appender.close();
+    await Promise.all([...this.#claims].map((claim) => claim.release()));
     this.#cluster.close();
   }
 }

@@ -26,6 +26,15 @@ export class Failure extends Error {
 /** An append exceeds a limit that another host, or the same host at another time, may judge differently. */
 export class LimitError extends InvalidRequestError {}
 
+/** The log's protocol level is too low for the call. */
+export class NotUpgradedError extends LimitError {}
+
+/** A claim is refused, because another owner's lease lasts. */
+export class OwnedError extends SynodError {}
+
+/** A renewal, a read or a move does not have the consumer's epoch. */
+export class FencedError extends ConflictError {}
+
 /** The token is refused, or its supplier has given none. Asking the supplier again may help. */
 export class TokenError extends AuthError {}
 
@@ -39,6 +48,7 @@ export class NoSuchServiceError extends InvalidRequestError {}
 export interface Problem {
   readonly detail?: string;
   readonly logId?: string;
+  readonly fenced?: boolean;
   readonly conflicts?: readonly {
     stream?: string;
     consumer?: string;
@@ -54,6 +64,12 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
   switch (type) {
     case 'conflict':
       return conflictOf(message, problem);
+    case 'fenced':
+      return new FencedError(message, []);
+    case 'owned':
+      return new OwnedError(message);
+    case 'not-upgraded':
+      return new NotUpgradedError(message);
     case 'gone':
       return new LogGoneError(message);
     case 'other-log':
@@ -64,7 +80,7 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
       return new GrantError(message);
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
-    case 'too-large': case 'not-upgraded': case 'too-many-consumers':
+    case 'too-large': case 'too-many-consumers':
       return new LimitError(message);
     case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
       return new InvalidRequestError(message);
@@ -78,9 +94,9 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
   }
 }
 
-function conflictOf(message: string, { logId = '', conflicts = [] }: Problem): ConflictError {
+function conflictOf(message: string, { logId = '', conflicts = [], fenced }: Problem): ConflictError {
   const positionOf = (place: string | null | undefined) => place ? Position.parse(`${logId}/${place}`) : undefined;
-  return new ConflictError(message, conflicts.map((conflict) => ({
+  return new (fenced ? FencedError : ConflictError)(message, conflicts.map((conflict) => ({
     kind: conflict.stream === undefined ? 'consumer' : 'stream',
     name: conflict.stream ?? conflict.consumer ?? '',
     expected: positionOf(conflict.unchangedSince ?? conflict.from),

@@ -34,18 +34,19 @@ export function conflictPauseMillis(conflicts: number): number {
 }
 
 /** Waits for some work, but rejects with a signal's reason as soon as one of the signals is aborted. */
-export async function unlessAborted(
-  signals: readonly (AbortSignal | undefined)[], work: () => Promise<void>,
-): Promise<void> {
+export async function unlessAborted<R>(
+  signals: readonly (AbortSignal | undefined)[], work: () => Promise<R>,
+): Promise<R> {
   signals.forEach((signal) => signal?.throwIfAborted());
   let forget: (() => void)[] = [];
   try {
-    await new Promise<void>((resolve, reject) => {
-      forget = signals.map((signal) => onAbort(signal, () => resolve()));
+    const result = await new Promise<R>((resolve, reject) => {
+      forget = signals.map((signal) => onAbort(signal, () => reject(signal?.reason as Error)));
       work().then(resolve, reject);
     });
+    signals.forEach((signal) => signal?.throwIfAborted());
+    return result;
   } finally {
     forget.forEach((each) => each());
   }
-  signals.forEach((signal) => signal?.throwIfAborted());
 }

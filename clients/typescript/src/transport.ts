@@ -25,6 +25,8 @@ export interface Socket {
 
 /** HTTP and WebSockets as Node or a browser offers them. A transport adds the token, and rejects with a Failure. */
 export interface Transport {
+  /** Tells an operator where the owner of a consumer runs. */
+  processName(): string;
   request(request: HttpRequest): Promise<HttpAnswer>;
   /** Opens a WebSocket at an `http` or `https` URL. The signal ends only the handshake. */
   open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket>;

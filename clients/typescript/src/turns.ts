@@ -23,7 +23,7 @@ export class Turn {
     if (this.#isDue()) return;
     const timer = setTimeout(() => this.#wake?.(), Math.min(WAIT_MILLIS_MAX, timeoutMillis / 4));
     try {
-      await unlessAborted(signals, () => new Promise((resolve) => this.#wake = resolve));
+      await unlessAborted(signals, () => new Promise<void>((resolve) => this.#wake = resolve));
     } finally {
       clearTimeout(timer);
     }

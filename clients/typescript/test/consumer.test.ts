@@ -43,8 +43,10 @@ test('each result is written once, through unknown outcomes and failed condition
   assert.deepEqual((await log.stream('out').read()).values, [0, -1, 10, 20]);
 });
 
-test('a consumer that someone else has moved fails', async (t) => {
+test('a consumer without an owner fails if someone else has moved it', async (t) => {
   const { mock, open } = await mockCluster(t);
+  t.mock.method(console, 'warn', () => undefined);
+  mock.owners.cluster = '0.4.0';
   mock.add(0);
   await assert.rejects((await open()).consumer('c').process(() => {
     mock.consumers.set('c', '2:1');

@@ -4,13 +4,14 @@ import type { AddressInfo, Socket } from 'node:net';
 import type { TestContext } from 'node:test';
 import { WebSocketServer } from 'ws';
 import { connect, type ConnectOptions, type Log } from '../src/node.js';
+import { MockOwners, type OwnerCall } from './mock-owners.js';
 
 interface Value { value: string; time?: string; streams?: string[]; headers?: Record<string, string> }
 interface Place { instance: number; index: number }
 export interface Append {
   values: Value[];
   if?: { stream: string; unchangedSince: string }[];
-  moves?: { consumer: string; from: string | null; to: string }[];
+  moves?: { consumer: string; from: string | null; to: string | null; epoch?: number }[];
   log?: string;
 }
 interface Erase { stream: string; upTo?: string }
@@ -32,6 +33,7 @@ export class MockLog extends EventEmitter {
   /** The members that have not finished the erasures. */
   missing: string[] = [];
   readonly consumers = new Map<string, string>();
+  readonly owners = new MockOwners(this);
   moves = 0;
   readonly #keys = new Map<string, { place: Place; body: string }>();
   readonly #kept = new Map<string, number>();
@@ -64,17 +66,21 @@ export class MockLog extends EventEmitter {
     const body = JSON.stringify([values, moves]);
     const known = this.#keys.get(key);
     if (known) return known.body === body ? known.place : { problem: 'key-of-another-value' };
+    const fenced = moves.some(({ consumer, epoch }) => this.owners.fences(consumer, epoch));
     const conflicts = [
       ...conditions.flatMap((condition) => this.entries
         .filter((at) => at.streams?.includes(condition.stream) && isAtOrAfter(at, placeOf(condition.unchangedSince)))
         .slice(0, 1).map((at) => ({ ...condition, actual: `${at.instance}:${at.index}` }))),
       ...moves.map(({ consumer, from }) => ({ consumer, from, actual: this.consumers.get(consumer) ?? null }))
-        .filter(({ from, actual }) => from !== actual),
+        .filter(({ from, actual }) => fenced || from !== actual),
     ];
-    if (conflicts.length > 0) return { problem: 'conflict', logId: this.id, conflicts };
+    if (conflicts.length > 0) return { problem: 'conflict', logId: this.id, conflicts, fenced };
     const place = { instance: ++this.last, index: 0 };
     this.entries.push(...values.map((value, index) => ({ ...value, ...place, index })));
-    moves.forEach(({ consumer, to }) => this.consumers.set(consumer, to));
+    for (const { consumer, to } of moves) {
+      if (to === null) this.consumers.delete(consumer);
+      else this.consumers.set(consumer, to);
+    }
     this.moves += moves.length;
     this.#keys.set(key, { place, body });
     this.emit('grown');
@@ -203,6 +209,11 @@ export class MockHost {
       return this.log.erasure(this.log.entries.some(({ erased }) => erased) ? this.log.last : 0);
     }
     if (pathname.startsWith('/api/erasures/')) return this.log.erasure(Number(pathname.split('/').at(-1)));
+    if (pathname.startsWith('/api/consumers/')) {
+      const body = Buffer.concat(await request.toArray() as Buffer[]).toString();
+      const call = body === '' ? { name: searchParams.get('name') ?? '' } : JSON.parse(body) as OwnerCall;
+      return this.cutOffAt === undefined ? this.log.owners.answer(pathname.split('/')[3] ?? '', call) : undefined;
+    }
     const isAsked = searchParams.has('linearizable');
     const words = [pathname.replace('/api/', ''), searchParams.get('from'), isAsked && 'linearizable'];
     if (request.method === 'GET') this.reads.push(words.filter(Boolean).join(' '));
@@ -260,6 +271,8 @@ export class MockHost {
   }
 
   #page(query: URLSearchParams, last = this.behindAt ?? this.cutOffAt ?? this.log.last) {
+    const consumer = query.get('consumer');
+    if (consumer !== null && this.log.owners.fences(consumer, Number(query.get('epoch')))) return { problem: 'fenced' };
     const named = query.get('from') ?? '';
     const isAtEnd = named === 'latest' || named.endsWith('Z');
     const from = placeOf(named === 'earliest' ? `${this.first}` : isAtEnd ? `${last + 1}` : named);

@@ -64,7 +64,9 @@ class Move:
 
     consumer: str
     start: Position | None
-    to: Position
+    to: Position | None
+    """`None` deletes the consumer."""
+    epoch: int = 0
 
 
 @dataclass(slots=True)
@@ -164,7 +166,8 @@ def _labels_json(streams: tuple[str, ...], headers: tuple[tuple[str, str], ...])
 def _conditions_json(conditions: tuple[tuple[str, Position], ...], move: Move | None) -> str:
     check_whole_streams(stream for stream, _ in conditions)
     # The start of a move is only compared with the consumer's position, so it may be of the log before a restore.
-    logs = {since.log for _, since in conditions} | ({move.to.log} if move else set())
+    moved = (move.to or move.start) if move else None
+    logs = {since.log for _, since in conditions} | ({moved.log} if moved else set())
     if len(logs) > 1:
         raise OtherLogError(f"the positions of one append belong to different logs: {', '.join(sorted(logs))}")
     members: dict[str, object] = {"log": logs.pop()}
@@ -172,5 +175,6 @@ def _conditions_json(conditions: tuple[tuple[str, Position], ...], move: Move | 
         members["if"] = [{"stream": stream, "unchangedSince": place_of(since)} for stream, since in conditions]
     if move:
         start = move.start and place_of(move.start)
-        members["moves"] = [{"consumer": move.consumer, "from": start, "to": place_of(move.to)}]
+        epoch = {"epoch": move.epoch} if move.epoch else {}
+        members["moves"] = [{"consumer": move.consumer, "from": start, "to": move.to and place_of(move.to), **epoch}]
     return "," + _to_json(members)[1:-1]

@@ -1,13 +1,28 @@
 """Runs a consumer: a follower whose position is stored in the log."""
 
 import asyncio
+import os
+import secrets
+import socket
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from time import monotonic
 from typing import Generic, TypeVar
 
 from ._append import Append, Move, check_name, encode
+from ._claim import Claim, Terms, fault_of
 from ._cluster import ClosedError, logger
-from ._errors import ConflictError, NotSubmittedError, SynodError, UnavailableError, UnknownOutcomeError
+from ._consumer_calls import ConsumerCalls, State, Target
+from ._errors import (
+    Conflict,
+    ConflictError,
+    FencedError,
+    InvalidRequestError,
+    NotSubmittedError,
+    OtherLogError,
+    SynodError,
+    UnknownOutcomeError,
+)
 from ._follow import Following
 from ._history import Entry
 from ._position import Position, instance_of, place_of
@@ -50,24 +65,38 @@ class Pace:
 class Consuming(Generic[T]):
     """One thread or task at a time runs a consumer. Any thread may close it."""
 
-    def __init__(self, session: Session[T], name: str, streams: tuple[str, ...]) -> None:
+    def __init__(
+        self, session: Session[T], name: str, streams: tuple[str, ...], lease: float, hung_after: float
+    ) -> None:
         check_name("consumer", name)
+        if not isinstance(lease, int | float) or not 1 <= lease <= 3_600:
+            raise InvalidRequestError(f"lease is {lease!r}; it must be 1 to 3,600 seconds")
+        if not isinstance(hung_after, int | float) or not hung_after > 0:
+            raise InvalidRequestError(f"hung_after is {hung_after!r}; it must be a positive number of seconds")
+        self.epoch = 0
         self._session = session
-        self._name = name
-        self._streams = streams
+        self._calls = ConsumerCalls(session.cluster, session.writer, name, streams)
+        self._lease = lease
+        self._hung_after = hung_after
         self._is_closed = False
-        self._following: Following[T] | None = None
-        self._stored: Position | None = None
-        self._handled: Position | None = None
-        """The position after the last value that was handled, unless that position is stored."""
+        self._has_warned = False
 
     def close(self) -> None:
         self._is_closed = True
-        if self._following:
-            self._following.is_closed = True
+
+    def _is_stopped(self) -> bool:
+        return self._is_closed or self._session.writer.is_closing
 
     async def position(self) -> Position | None:
-        return await self._session.bridge.run(Reader(self._session.cluster, ()).consumer(self._name))
+        return (await self._session.bridge.run(self._calls.state())).position
+
+    async def reset(self, to: Target) -> None:
+        if not isinstance(to, Position) and to not in ("earliest", "latest"):
+            raise InvalidRequestError(f"to is {to!r}; it must be a Position, 'earliest' or 'latest'")
+        await self._session.bridge.run(self._calls.reset(to))
+
+    async def delete(self) -> None:
+        await self._session.bridge.run(self._calls.reset(None))
 
     async def for_each(self, handle: Callable[[Entry[T]], object]) -> None:
         async def step(entry: Entry[T]) -> None:
@@ -82,19 +111,62 @@ class Consuming(Generic[T]):
         await self._run(checked_step)
 
     async def _run(self, step: Callable[[Entry[T]], Awaitable[Append[T] | None]]) -> None:
+        owner = f"{socket.gethostname()[:64]}:{os.getpid()}/{secrets.token_hex(8)}"
+        terms = Terms(owner, self._lease, self._hung_after, self._is_stopped)
+        while not self._is_stopped():
+            claim = Claim(self._calls, terms, self._session.claims)
+            try:
+                if granted := await self._session.bridge.run(claim.acquire()):
+                    self.epoch = claim.epoch
+                    self._warn_if_unowned()
+                    await _Run(self._session, self._calls, claim, granted, step).to_the_end()
+            except ClosedError:
+                if not self._session.writer.is_closing:
+                    raise
+            finally:
+                # A log that is closed has released its consumers.
+                with suppress(ClosedError):
+                    await self._session.bridge.run(claim.release())
+
+    def _warn_if_unowned(self) -> None:
+        if not self.epoch and not self._has_warned:
+            self._has_warned = True
+            logger.warning(
+                "The consumer %r has no owner, because the cluster is below protocol level 5."
+                " Run only one instance of it.",
+                self._calls.name,
+            )
+
+
+class _Run(Generic[T]):
+    """Reads, handles and moves for as long as one claim lasts."""
+
+    def __init__(
+        self,
+        session: Session[T],
+        calls: ConsumerCalls,
+        claim: Claim,
+        granted: State,
+        step: Callable[[Entry[T]], Awaitable[Append[T] | None]],
+    ) -> None:
+        self._session = session
+        self._name = calls.name
+        self._streams = calls.streams
+        self._claim = claim
+        self._granted = granted
+        self._step = step
+        self._pace = Pace(monotonic())
+        self._stored = granted.position
+        self._handled: Position | None = None
+        """The position after the last value that was handled, unless that position is stored."""
+        self._present: Entry[T] | None = None
+        """The value that is being handled, or whose result is being written."""
+
+    async def to_the_end(self) -> None:
+        """Returns when the consumer is stopped, or when it should be claimed again."""
+        claim, bridge = self._claim, self._session.bridge
         try:
-            self._stored, self._handled = await self._load(), None
-        except ClosedError:
-            return
-        following = self._following = Following(self._session, self._streams, self._stored or "earliest", None)
-        pace = Pace(monotonic())
-        try:
-            while not self._is_closed and not following.has_ended():
-                if entry := await following.poll():
-                    await self._handle(entry, step, pace)
-                if following.next and not self._is_closed:
-                    await self._move_if_due(following.next, pace)
-            await self._store_handled()
+            await self._consume()
         except Exception as error:
             if isinstance(error, ClosedError) and self._session.writer.is_closing:
                 return
@@ -103,70 +175,110 @@ class Consuming(Generic[T]):
                 await self._store_handled()
             except SynodError as unstored:
                 error.add_note(f"The consumer's position could not be stored: {unstored!r}")
+            with suppress(ClosedError):
+                await bridge.run(claim.release(fault_of(error, self._present)))
             raise
+        await self._store_handled()
+        if claim.is_lost and claim.epoch and (now := await bridge.run(claim.surrender())):
+            self._require_no_reset(now)
 
-    async def _load(self) -> Position | None:
-        """Like `position`, but outlasts an outage, as the rest of a run does."""
-        reader = Reader(self._session.cluster, (), lambda: self._is_closed)
-        while True:
-            try:
-                return await self._session.bridge.run(reader.consumer(self._name))
-            except UnavailableError as error:
-                if error.is_lasting:
-                    raise
-                logger.warning("The consumer %r cannot read its position, and keeps trying: %s", self._name, error)
+    def _require_no_reset(self, now: State) -> None:
+        """What the handler has built so far does not fit a position that a reset or a restore has set."""
+        if now.log != (self._stored or self._granted).log:
+            raise OtherLogError(
+                f"the log was restored; run the consumer {self._name!r} again to continue where it is now"
+            )
+        if now.generation != self._granted.generation:
+            fate = f"reset, and is at {place_of(now.position)}" if now.position else "deleted"
+            error = ConflictError(f"the consumer {self._name!r} was {fate}")
+            error.problem = "conflict"
+            error.conflicts = (Conflict("consumer", self._name, self._stored, now.position),)
+            raise error
 
-    async def _handle(
-        self, entry: Entry[T], step: Callable[[Entry[T]], Awaitable[Append[T] | None]], pace: Pace
-    ) -> None:
-        pause = 0.001
-        while (result := await step(entry)) is not None:
+    async def _consume(self) -> None:
+        claim = self._claim
+        fence = {"consumer": self._name, "epoch": claim.epoch} if claim.epoch else None
+        reader = Reader(self._session.cluster, self._streams, claim.is_interrupted, fence)
+        following = Following(self._session, self._streams, self._stored or "earliest", None, reader)
+        while not claim.is_interrupted():
             try:
-                await self._move(entry.position.next, result)
-            except ConflictError as error:
-                if any(conflict.kind == "consumer" for conflict in error.conflicts):
-                    raise
-            else:
-                pace.on_moved(monotonic(), is_idle=False)
+                self._present = await following.poll()
+            except FencedError:
+                claim.is_lost = True
+            if self._present:
+                await self._handle(self._present)
+                self._present = None
+            if following.next and not claim.is_interrupted():
+                await self._move_if_due(following.next)
+        if claim.error:
+            raise claim.error
+
+    async def _handle(self, entry: Entry[T]) -> None:
+        """Returns when the entry is handled, or when the claim is interrupted."""
+        claim, pause = self._claim, 0.001
+        while not claim.is_interrupted():
+            if claim.is_renewal_due():
+                await self._session.bridge.run(claim.await_renewal())
+            if not claim.begin(entry):
+                continue
+            try:
+                result = await self._step(entry)
+            except BaseException:
+                claim.end(has_succeeded=False)
+                raise
+            claim.end(has_succeeded=True)
+            if result is None:
+                self._handled = entry.position.next
                 return
-            if self._is_closed:
+            if await self._move(entry.position.next, result):
+                self._pace.on_moved(monotonic(), is_idle=False)
                 return
             # Each attempt takes space in the log, and the condition may never hold, so the pauses grow.
             await self._session.bridge.run(asyncio.sleep(pause))
             pause = min(2 * pause, _PAUSE_SECONDS_MAX)
-        self._handled = entry.position.next
 
-    async def _move_if_due(self, reached: Position, pace: Pace) -> None:
+    async def _move_if_due(self, reached: Position) -> None:
         is_idle = self._handled is None
         lag = instance_of(reached) - instance_of(self._stored) if self._stored else 0
-        if pace.is_due(monotonic(), is_idle=is_idle and self._stored is not None, lag_instances=lag):
+        if self._pace.is_due(monotonic(), is_idle=is_idle and self._stored is not None, lag_instances=lag):
             await self._move(reached, Append())
-            pace.on_moved(monotonic(), is_idle=is_idle)
+            self._pace.on_moved(monotonic(), is_idle=is_idle)
 
     async def _store_handled(self) -> None:
         if self._handled:
             await self._move(self._handled, Append(), is_last=True)
 
-    async def _move(self, to: Position, result: Append[T], *, is_last: bool = False) -> None:
-        """Repeats a move until it has a verdict. That is safe, because a move can succeed only once."""
-        append = encode(self._session.codec, result, Move(self._name, self._stored, to))
+    async def _move(self, to: Position, result: Append[T], *, is_last: bool = False) -> bool:
+        """Repeats a move until it has a verdict. That is safe, because a move can succeed only once.
+
+        Returns false if a condition of the result fails, or if the consumer is lost.
+        """
+        claim = self._claim
+        append = encode(self._session.codec, result, Move(self._name, self._stored, to, claim.epoch))
         may_be_done = False
         while True:
+            if claim.is_lost:
+                return False
             try:
                 await self._session.write(append)
                 break
             except ConflictError as error:
                 places = [one.actual for one in error.conflicts if one.kind == "consumer"]
-                if may_be_done and places and places[0] and place_of(places[0]) == place_of(to):
-                    break
-                if places:
-                    self._handled = None
-                raise
+                if not places:
+                    return False
+                self._handled = None
+                if not isinstance(error, FencedError):
+                    if may_be_done and places[0] and place_of(places[0]) == place_of(to):
+                        break
+                    if not claim.epoch:
+                        raise
+                claim.is_lost = True
             except (NotSubmittedError, UnknownOutcomeError) as error:
-                if self._is_closed or is_last:
+                if is_last or (claim.is_interrupted() and not claim.is_lost and not self._session.writer.is_closing):
                     self._handled = None
                     raise
                 may_be_done |= isinstance(error, UnknownOutcomeError)
                 logger.warning("The consumer %r cannot store its position, and tries again: %s", self._name, error)
                 await self._session.bridge.run(asyncio.sleep(_PAUSE_SECONDS_MAX))
         self._stored, self._handled = to, None
+        return True

@@ -31,6 +31,10 @@ class ConflictError(SynodError):
     conflicts: tuple[Conflict, ...] = ()
 
 
+class FencedError(ConflictError):
+    """A renewal, a read or a move does not have the consumer's epoch."""
+
+
 class LogGoneError(SynodError):
     """Retention has dropped a part of the log that the call needs."""
 
@@ -79,6 +83,7 @@ class DecodeError(SynodError):
     """The codec cannot read a value. The codec's own exception is the cause."""
 
     position: Position
+    streams: tuple[str, ...] = ()
 
 
 class HostError(Exception):
@@ -107,6 +112,8 @@ FORBIDDEN = "role-too-small"
 _PASSING_REFUSALS = {"overloaded", "not-submitted", "no-quorum", "stopped", "doubted", "unavailable"}
 _ERRORS: dict[str, Callable[[str], SynodError]] = {
     "conflict": ConflictError,
+    "fenced": FencedError,
+    "owned": SynodError,
     "gone": LogGoneError,
     "other-log": OtherLogError,
     **dict.fromkeys(["no-token", "wrong-token", "too-many-tries"], token_error),
@@ -121,10 +128,10 @@ def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError
     message = f"{members['detail']} ({problem})" if "detail" in members else problem
     if problem not in _ERRORS:
         return HostError(message, is_lasting=problem == "no-store", is_refusal=problem in _PASSING_REFUSALS)
-    error = _ERRORS[problem](message)
+    error = _ERRORS["fenced" if members.get("fenced") else problem](message)
     error.problem = problem
     if isinstance(error, ConflictError):
-        error.conflicts = tuple(_conflict(members["logId"], one) for one in members["conflicts"])
+        error.conflicts = tuple(_conflict(members["logId"], one) for one in members.get("conflicts", ()))
     return error
 
 

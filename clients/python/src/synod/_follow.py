@@ -25,13 +25,18 @@ class Following(Generic[T]):
     """A reader's place in the log. It reads only while it is asked for a value, so it holds at most one page."""
 
     def __init__(
-        self, session: Session[T], streams: tuple[str, ...], start: Start, on_current: Callable[[], object] | None
+        self,
+        session: Session[T],
+        streams: tuple[str, ...],
+        start: Start,
+        on_current: Callable[[], object] | None,
+        reader: Reader | None = None,
     ) -> None:
         check_start(start)
         self.is_closed = False
         self.next = start if isinstance(start, Position) else None
         self._session = session
-        self._reader = Reader(session.cluster, streams, lambda: self.is_closed)
+        self._reader = reader or Reader(session.cluster, streams, lambda: self.is_closed)
         self._on_current = on_current
         self._start = start
         self._gate = TimeGate(start)

@@ -31,7 +31,7 @@ class Entry(Generic[T]):
     def value(self) -> T:
         """The decoded value. Raises `DecodeError` if the value is erased."""
         if self.erased:
-            raise _undecodable(self.position, "it is erased; check entry.erased first")
+            raise _undecodable(self.position, self.streams, "it is erased; check entry.erased first")
         return cast(T, self._value)
 
 
@@ -113,13 +113,14 @@ def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
     try:
         value = codec.decode(data)
     except Exception as cause:
-        raise _undecodable(position, cause) from cause
+        raise _undecodable(position, tuple(raw.get("streams", ())), cause) from cause
     return Entry(value, position, tuple(raw.get("streams", ())), dict(raw.get("headers", ())), _time_of(raw))
 
 
-def _undecodable(position: Position, why: object) -> DecodeError:
-    error = DecodeError(f"the value at {position} cannot be decoded: {why}")
-    error.position = position
+def _undecodable(position: Position, streams: tuple[str, ...], why: object) -> DecodeError:
+    where = f" in {', '.join(map(repr, streams))}" if streams else ""
+    error = DecodeError(f"the value at {position}{where} cannot be decoded: {why}")
+    error.position, error.streams = position, streams
     return error
 
 

@@ -59,11 +59,17 @@ class Reader:
     """Reads the given streams, or the whole log if there are none."""
 
     def __init__(
-        self, cluster: Cluster, streams: tuple[str, ...], is_stopped: Callable[[], bool] = lambda: False
+        self,
+        cluster: Cluster,
+        streams: tuple[str, ...],
+        is_stopped: Callable[[], bool] = lambda: False,
+        fence: dict[str, object] | None = None,
     ) -> None:
         self._cluster = cluster
         self._streams = streams
         self._is_stopped = is_stopped
+        self._fence = fence or {}
+        """A consumer and its epoch. Pages raise `FencedError` once the consumer has a higher one."""
 
     async def end(self) -> Position:
         """Returns a position after all that was written before the call. Only a learner with a quorum answers."""
@@ -97,14 +103,12 @@ class Reader:
             raise HostError("it is behind")
         return page, end
 
-    async def consumer(self, name: str) -> Position | None:
-        """Returns the stored position of a consumer, after all moves that were written before the call."""
+    async def beginning(self) -> Position:
+        """Returns the earliest position that is retained."""
 
-        async def attempt(host: str) -> Position | None:
-            await self.end_at(host)
-            answer = await self._cluster.get(host, "/api/consumers")
-            places = (one["position"] for one in answer["consumers"] if one["name"] == name)
-            return next((position_at(answer["logId"], place) for place in places), None)
+        async def attempt(host: str) -> Position:
+            page, _ = await self._get_confirmed(host, "/api/values", self._query("latest"))
+            return Position(page["logId"], page["firstInstance"], 0)
 
         return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
 
@@ -148,6 +152,7 @@ class Reader:
 
     def _query(self, start: Start, wait_seconds: float = 0) -> dict[str, Any]:
         query: dict[str, Any] = {"stream": self._streams, "limit": _PAGE_VALUES, "wait": int(wait_seconds * 1_000)}
+        query |= self._fence
         if isinstance(start, Position):
             return query | {"from": place_of(start), "log": start.log}
         return query | {"from": _log_time(start).isoformat() if isinstance(start, datetime) else start or "earliest"}

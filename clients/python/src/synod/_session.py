@@ -12,6 +12,7 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from ._address import Address
 from ._append import Append, Encoded, check_name, check_whole_streams
+from ._claim import Claim
 from ._cluster import Cluster
 from ._codec import Codec
 from ._errors import InvalidRequestError
@@ -52,6 +53,7 @@ class Session(Generic[T]):
         self.bridge = bridge()
         self.writer = Writer(self.cluster, self.bridge.loop)
         self.queues: Queues = {}
+        self.claims: set[Claim] = set()
 
     async def close(self, leaving: BaseException | None) -> None:
         """Runs on the event loop. `leaving` is the exception that ends the caller's `with` block."""
@@ -65,7 +67,10 @@ class Session(Generic[T]):
             leaving.add_note(f"An append that was submitted earlier has failed too: {failure!r}")
         finally:
             await self.writer.close()
-            await self.cluster.close()
+            try:
+                await asyncio.gather(*[claim.release() for claim in self.claims])
+            finally:
+                await self.cluster.close()
 
     async def write(self, append: Encoded) -> Position:
         async def on_loop() -> Position:

@@ -12,6 +12,7 @@ from typing import Any, Generic, Self, TypeVar, cast, overload
 from ._append import Append, Conditions, Names, Value, encode, names_of
 from ._codec import JSON, Codec
 from ._consume import Consuming
+from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._follow import Following
 from ._history import Entry, History, StreamPage
@@ -145,12 +146,19 @@ class Log(Generic[T]):
         """
         return await self._session.bridge.run(await_erasure(self._session.cluster, position, seconds))
 
-    def consumer(self, name: str, streams: Names = ()) -> "Consumer[T]":
-        """Returns a reader of the given streams, or of the whole log, whose position the log stores under `name`."""
-        return Consumer(Consuming(self._session, name, selection(names_of(streams))))
+    def consumer(self, name: str, streams: Names = (), *, lease: float = 10, hung_after: float = 60) -> "Consumer[T]":
+        """Returns a reader of the given streams, or of the whole log, whose position the log stores under `name`.
+
+        Standbys wait `lease` seconds (1 to 3,600) for a silent owner. A function that has had one value for
+        `hung_after` seconds is reported as hung.
+        """
+        return Consumer(Consuming(self._session, name, selection(names_of(streams)), lease, hung_after))
 
     async def close(self) -> None:
-        """Does what `flush` does, and then ends the connections, the followers and the consumers."""
+        """Does what `flush` does, and then ends the connections, the followers and the consumers.
+
+        A consumer does not store its position then. It is released if its function returns within 1 s.
+        """
         await self._session.close(None)
 
     async def __aenter__(self) -> Self:
@@ -242,12 +250,33 @@ class Follower(AsyncIterator[Entry[T]]):
 class Consumer(Generic[T]):
     """A reader whose position is stored in the log, from `Log.consumer`. A new one begins at the earliest value.
 
-    A run raises `ConflictError` if somebody else has moved the consumer, and `LogGoneError` if retention has
+    One run at a time owns the name. All others stand by, and so does a run whose consumer was taken over.
+
+    The owner raises `ConflictError` if the consumer is reset or deleted, and `LogGoneError` if retention has
     overtaken it. If your function raises, the position is stored, so that the next run begins with the same value.
     """
 
     def __init__(self, consuming: Consuming[T]) -> None:
         self._consuming = consuming
+
+    @property
+    def epoch(self) -> int:
+        """The epoch of the last claim. Every later owner has a higher one, so a handler can use it as a fencing number.
+
+        It is 0 before the first claim, and in a cluster below protocol level 5.
+        """
+        return self._consuming.epoch
+
+    async def reset(self, to: Target) -> None:
+        """Creates the consumer or sets it to a position, `"earliest"` or `"latest"`, whoever owns it.
+
+        Raises `UnknownOutcomeError` if the change may be in the log.
+        """
+        await self._consuming.reset(to)
+
+    async def delete(self) -> None:
+        """Like `reset`, but deletes the consumer, if it exists."""
+        await self._consuming.delete()
 
     async def position(self) -> Position | None:
         """Returns where the consumer continues, or `None` if it does not exist."""
@@ -265,5 +294,5 @@ class Consumer(Generic[T]):
         await self._consuming.process(step)
 
     def close(self) -> None:
-        """Makes the run store its position and return, after the present value."""
+        """Makes the run store its position, release and return, after the present value."""
         self._consuming.close()

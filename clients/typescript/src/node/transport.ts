@@ -2,6 +2,7 @@ import { createHash, randomBytes, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
+import { hostname } from 'node:os';
 import { TLSSocket } from 'node:tls';
 import type { Address } from '../address.js';
 import { InvalidRequestError, messageOf } from '../errors.js';
@@ -22,6 +23,10 @@ export class NodeTransport implements Transport {
     this.#agent = origins[0]?.startsWith('https:')
       ? new https.Agent({ keepAlive: true, ca: caFile === undefined ? undefined : readAuthority(caFile) })
       : new http.Agent({ keepAlive: true });
+  }
+
+  processName(): string {
+    return `${hostname().slice(0, 64)}:${process.pid}`;
   }
 
   request(request: HttpRequest): Promise<HttpAnswer> {
