@@ -6,11 +6,13 @@ open module synod.spring.boot.starter {
     requires transitive synod.client;
     // An application that reads one automatic module reads all of them, and so all of Spring.
     requires transitive spring.boot.autoconfigure;
+    requires java.sql;
     requires synod.common;
     // Spring's own jars cannot say that they need this module.
     requires org.apache.commons.logging;
     requires micrometer.commons;
     requires micrometer.observation;
+    requires spring.aop;
     requires spring.beans;
     requires spring.boot;
     requires spring.context;
@@ -20,11 +22,14 @@ open module synod.spring.boot.starter {
     requires static org.jspecify;
     requires static spring.boot.health;
     requires static spring.integration.core;
+    requires static spring.jdbc;
     requires static spring.messaging;
+    requires static spring.tx;
     requires static synod.embedded;
     requires static tools.jackson.databind;
 
     exports io.synod.spring;
+    exports io.synod.spring.listener;
 
     uses io.synod.internal.attach.EmbeddedModule;
 }

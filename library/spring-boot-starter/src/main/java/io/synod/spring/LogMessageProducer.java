@@ -1,17 +1,20 @@
 package io.synod.spring;
 
-import io.synod.ConflictException;
+import io.micrometer.observation.ObservationRegistry;
+import io.synod.Codec;
 import io.synod.Log;
-import io.synod.LogReader;
-import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.StreamEntry;
-import io.synod.submission.ConsumerPace;
+import io.synod.spring.container.Endpoint;
+import io.synod.spring.container.ListenerContainer;
+import io.synod.spring.container.PacedCursor;
+import io.synod.spring.observation.HandlerObservations;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.integration.endpoint.MessageProducerSupport;
 import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.support.MessageBuilder;
@@ -52,19 +55,21 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
      */
     public static final String RECEIVED_HEADERS = "synod_receivedHeaders";
 
-    private static final Duration WAIT = Duration.ofSeconds(1);
-    private static final long STORE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long RETRY_MILLIS_MIN = 100;
-    private static final long RETRY_MILLIS_MAX = 10_000;
-    private static final Duration STOP_WAIT = Duration.ofSeconds(20);
+    /**
+     * The header with the epoch at which the adapter owns its consumer, as a {@code Long}. Each later owner has a
+     * higher one. It is absent if the adapter is no consumer, or the cluster gives consumers no owners.
+     */
+    public static final String EPOCH = "synod_epoch";
 
-    private final Log<T> log;
-    private final Bookmark bookmark;
+    private final Log<byte[]> log;
+    private final Codec<T> codec;
+    private final @Nullable MetadataStore positions;
     private final String key;
-    private volatile LogStream<T> selected;
-    private volatile boolean isFiltered;
+    private volatile List<String> streams = List.of();
+    private volatile Duration lease = Duration.ofSeconds(10);
+    private volatile Duration hungAfter = Duration.ofSeconds(60);
     private volatile HeaderPatterns headerPatterns = HeaderPatterns.NONE;
-    private volatile @Nullable Run run;
+    private volatile @Nullable ListenerContainer container;
 
     /**
      * Creates an adapter that stores its position in a metadata store. If no position is stored yet, the adapter begins
@@ -75,28 +80,29 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
      * @param key the key of the position in that store
      */
     public LogMessageProducer(Log<T> log, MetadataStore positions, String key) {
-        this(log, new Bookmark.InStore(positions, key), key);
+        this(key, log, Objects.requireNonNull(positions, "positions"));
     }
 
     /**
      * Creates an adapter that stores its position as a {@linkplain Log#consumer consumer}, so that operators can see
-     * how far behind the adapter is. A new consumer begins with the earliest value that is retained. If another reader
-     * or an operator moves the consumer, the adapter logs the conflict and continues from the new position. The cluster
-     * must support streams.
+     * how far behind the adapter is. A new consumer begins with the earliest value that is retained. Of the adapters
+     * with one name, one sends messages and the others stand by. After a reset of the consumer, the adapter continues
+     * from the new position. The cluster must support streams.
      *
      * @param log the log to read
      * @param consumer the consumer's name
      * @throws IllegalArgumentException if the name exceeds a limit, which the message names
      */
     public LogMessageProducer(Log<T> log, String consumer) {
-        this(log, new Bookmark.InLog<>(log, log.consumer(consumer), consumer), consumer);
+        this(consumer, log, null);
+        var unused = log.consumer(consumer);
     }
 
-    private LogMessageProducer(Log<T> log, Bookmark bookmark, String key) {
-        this.log = log;
-        this.bookmark = bookmark;
+    private LogMessageProducer(String key, Log<T> log, @Nullable MetadataStore positions) {
+        this.log = log.withCodec(Codec.BYTES);
+        this.codec = log.codec();
+        this.positions = positions;
         this.key = key;
-        this.selected = log.stream();
     }
 
     /**
@@ -106,8 +112,29 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
      * @throws IllegalArgumentException if a name exceeds a limit, which the message names
      */
     public void setStreams(String... names) {
-        selected = log.stream(names);
-        isFiltered = names.length > 0;
+        var unused = log.stream(names);
+        streams = List.of(names);
+    }
+
+    /**
+     * Sets the {@linkplain LogConsumer#lease lease} of the consumer, from the next start on. The default is 10 seconds.
+     *
+     * @throws IllegalStateException if the adapter is no consumer
+     */
+    public void setLease(Duration lease) {
+        if (positions != null) {
+            throw new IllegalStateException("an adapter with a metadata store has no lease");
+        }
+        var unused = log.consumer(key).lease(lease);
+        this.lease = lease;
+    }
+
+    /** Sets how long a message may take until the health is down, from the next start on. The default is a minute. */
+    public void setHungAfter(Duration hungAfter) {
+        if (!hungAfter.isPositive()) {
+            throw new IllegalArgumentException("hungAfter is " + hungAfter + "; must be more than zero");
+        }
+        this.hungAfter = hungAfter;
     }
 
     /**
@@ -130,177 +157,74 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     /** Returns one line that says why the adapter makes no progress, or null if the adapter is working or stopped. */
     @Override
     public @Nullable String problem() {
-        Run current = run;
-        return current == null ? null : current.problem;
+        ListenerContainer current = container;
+        if (current == null) {
+            return null;
+        }
+        String hung = current.activity().hung();
+        return hung != null ? hung : current.activity().stuck();
     }
 
     @Override
     protected void doStart() {
         super.doStart();
-        Run started = new Run();
-        run = started;
-        started.thread.start();
+        String[] names = streams.toArray(String[]::new);
+        MetadataStore store = positions;
+        HandlerObservations observations = observations();
+        ListenerContainer started = new ListenerContainer(new Endpoint(key, "the adapter '" + key + "'",
+                log.stream(names),
+                store != null ? null : () -> log.consumer(key).streams(names).lease(lease).hungAfter(hungAfter),
+                claim -> store != null ? new PacedCursor(new InStore(store, key), names.length > 0)
+                        : PacedCursor.inLog(Objects.requireNonNull(claim), null),
+                (one, epoch) -> observations.observe(key, one, () -> sendMessage(messageOf(one.getFirst(), epoch))),
+                1, 0, hungAfter));
+        container = started;
+        started.start();
+    }
+
+    /** If Spring Integration observes this adapter, it continues the trace by itself. */
+    private HandlerObservations observations() {
+        BeanFactory beans = getBeanFactory();
+        return new HandlerObservations(isObserved() || beans == null ? ObservationRegistry.NOOP
+                : beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
     }
 
     /** Waits up to 20 seconds until the current message is handled and the position is stored. */
     @Override
     protected void doStop() {
-        Run ending = run;
-        run = null;
+        ListenerContainer ending = container;
+        container = null;
         if (ending != null) {
-            ending.end();
+            ListenerContainer.stop(List.of(ending));
         }
         super.doStop();
     }
 
-    private Message<T> messageOf(StreamEntry<T> entry) {
-        MessageBuilder<T> message = MessageBuilder.withPayload(entry.value());
+    private Message<T> messageOf(StreamEntry<byte[]> entry, long epoch) {
+        MessageBuilder<T> message = MessageBuilder.withPayload(codec.decode(entry.value()));
         HeaderPatterns patterns = headerPatterns;
         entry.headers().forEach((name, text) -> {
             if (HeaderPatterns.isOfTrace(name) || patterns.matches(name)) {
                 message.setHeader(name, text);
             }
         });
-        return message.setHeader(POSITION, entry.position())
+        return message.setHeader(POSITION, entry.position()).setHeader(EPOCH, epoch == 0 ? null : epoch)
                 .setHeader(TIME, entry.time().equals(Instant.EPOCH) ? null : entry.time())
                 .setHeader(RECEIVED_STREAMS, entry.streams().isEmpty() ? null : entry.streams())
                 .setHeader(RECEIVED_HEADERS, entry.headers().isEmpty() ? null : entry.headers()).build();
     }
 
-    /** One run of the adapter, from a start to the next stop. Each run has its own thread. */
-    private final class Run {
+    private record InStore(MetadataStore store, String key) implements PacedCursor.Bookmark {
 
-        final Thread thread = Thread.ofPlatform().name("synod-" + key).daemon().unstarted(this::forwardUntilEnd);
-        volatile @Nullable String problem;
-
-        private final CountDownLatch ended = new CountDownLatch(1);
-        private volatile @Nullable LogReader<T> reader;
-        private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
-
-        /**
-         * The position at which the adapter continues to read; null if that position must be loaded from the bookmark.
-         */
-        private @Nullable Position next;
-
-        /** The position that the bookmark holds, as far as this adapter knows. */
-        private @Nullable Position stored;
-
-        private boolean isStored = true;
-        private long retryMillis = RETRY_MILLIS_MIN;
-
-        private void forwardUntilEnd() {
-            try {
-                while (ended.getCount() > 0) {
-                    try {
-                        forward();
-                    } catch (RuntimeException e) {
-                        awaitRetry(e);
-                    }
-                }
-                store();
-            } catch (InterruptedException e) {
-                problem = "the adapter '" + key + "' was interrupted";
-                Thread.currentThread().interrupt();
-            } catch (RuntimeException e) {
-                logger.error(e, () -> "the adapter '" + key + "' has not stored its position; messages may come again");
-            } catch (Error e) {
-                problem = "the adapter '" + key + "' has ended: " + e;
-                throw e;
-            }
+        @Override
+        public @Nullable Position load() {
+            String stored = store.get(key);
+            return stored == null ? null : Position.parse(stored);
         }
 
-        private void awaitRetry(RuntimeException cause) throws InterruptedException {
-            String line = "the adapter '" + key + "' makes no progress, and tries again: " + cause;
-            problem = line;
-            logger.error(cause, line);
-            if (!ended.await(retryMillis, TimeUnit.MILLISECONDS)) {
-                retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
-            }
-        }
-
-        private LogReader<T> open() {
-            // After a failure, store the position before retrying. Otherwise a restart during a long failure would
-            // repeat messages that are already handled.
-            store();
-            if (next != null) {
-                return selected.follow(next);
-            }
-            stored = bookmark.load();
-            return stored == null ? selected.followAll() : selected.follow(stored);
-        }
-
-        private void forward() throws InterruptedException {
-            try (LogReader<T> from = open()) {
-                reader = from;
-                long storedNanos = System.nanoTime();
-                while (ended.getCount() > 0) {
-                    StreamEntry<T> entry = from.pollEntry(isStored ? WAIT : Duration.ZERO);
-                    if (entry != null) {
-                        if (!entry.isErased()) {
-                            sendMessage(messageOf(entry));
-                        }
-                        next = entry.position().next();
-                        pace.moved(false, storedNanos);
-                        isStored = false;
-                    } else if (isStored && ended.getCount() > 0) {
-                        keepUp(from.position());
-                    }
-                    if (entry == null || System.nanoTime() - storedNanos > STORE_NANOS) {
-                        store();
-                        storedNanos = System.nanoTime();
-                    }
-                    problem = null;
-                    retryMillis = RETRY_MILLIS_MIN;
-                }
-            }
-        }
-
-        /**
-         * Advances the position past the part of the log that had no values for this adapter. Without this step, the
-         * stored position would stand still while the adapter's streams get no values. The adapter's consumer would
-         * then seem to lag, and retention would eventually drop the part of the log that the stored position points to.
-         */
-        private void keepUp(@Nullable Position searched) {
-            if (searched != null && (isFiltered || bookmark instanceof Bookmark.InLog<?>)
-                    && (stored == null
-                            || pace.isIdleMoveDue(searched.instance() - stored.instance(), System.nanoTime()))) {
-                pace.moved(true, System.nanoTime());
-                next = searched;
-                isStored = false;
-            }
-        }
-
-        private void store() {
-            if (isStored || next == null) {
-                return;
-            }
-            try {
-                bookmark.move(stored, next);
-            } catch (ConflictException e) {
-                // The consumer is not where this adapter expected, so load its position again. Either someone else has
-                // moved it, or this adapter moved it earlier and never got the confirmation.
-                next = null;
-                isStored = true;
-                throw e;
-            }
-            stored = next;
-            isStored = true;
-        }
-
-        void end() {
-            ended.countDown();
-            LogReader<T> open = reader;
-            if (open != null) {
-                open.close();
-            }
-            try {
-                // A handler may stop its own adapter.
-                if (!thread.equals(Thread.currentThread()) && !thread.join(STOP_WAIT)) {
-                    logger.warn(() -> "the adapter '" + key + "' still handles a message after it was stopped");
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        @Override
+        public void store(Position next) {
+            store.put(key, next.toString());
         }
     }
 }

@@ -12,11 +12,13 @@ import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.MessagingException;
 import org.springframework.messaging.support.GenericMessage;
 import org.springframework.util.MimeTypeUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The channel adapters with streams, headers and consumers. */
 @Timeout(60)
@@ -259,11 +262,29 @@ class StreamAdaptersTests {
         start(new LogMessageProducer<>(log, "billing"), received::add);
         await().until(() -> first.next().equals(log.consumer("billing").position()));
 
-        log.append(Append.<String>empty().moving("billing", first.next(), first)).join();
+        log.consumer("billing").reset(first);
         Position second = append("b", "orders");
 
         await().until(() -> second.next().equals(log.consumer("billing").position()));
-        assertThat(payloads()).containsExactly("a", "b", "a", "b");
+        assertThat(payloads()).containsExactly("a", "a", "b");
+        assertThat(received.getLast().getHeaders().get(LogMessageProducer.EPOCH, Long.class))
+                .isGreaterThan(received.getFirst().getHeaders().get(LogMessageProducer.EPOCH, Long.class));
+    }
+
+    @Test
+    void anAdapterNamesTheValueThatItCannotDecodeOrHangsAt() {
+        String place = append("no number", "orders") + " in 'orders'";
+        LogMessageProducer<String> json = new LogMessageProducer<>(
+                synod.log(JacksonCodec.of(new JsonMapper(), String.class)), new SimpleMetadataStore(), "json");
+        start(json, received::add);
+        LogMessageProducer<String> slow = new LogMessageProducer<>(log, new SimpleMetadataStore(), "slow");
+        slow.setHungAfter(Duration.ofMillis(50));
+        Semaphore resume = new Semaphore(0);
+        start(slow, _ -> resume.acquireUninterruptibly());
+
+        await().untilAsserted(() -> assertThat(json.problem()).contains("no progress", place));
+        await().untilAsserted(() -> assertThat(slow.problem()).contains("hung", place));
+        resume.release();
     }
 
     @Test

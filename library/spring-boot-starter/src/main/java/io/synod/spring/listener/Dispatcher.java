@@ -1,0 +1,67 @@
+package io.synod.spring.listener;
+
+import io.synod.Codec;
+import io.synod.StreamEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Decodes values, and gives each to the method with the most specific type, in the order of the log. */
+final class Dispatcher {
+
+    private final List<ListenerMethod> methods;
+    private final Codec<?> codec;
+    private final Map<Class<?>, Optional<ListenerMethod>> byClass = new ConcurrentHashMap<>();
+
+    Dispatcher(List<ListenerMethod> methods, Codec<?> codec) {
+        this.methods = methods;
+        this.codec = codec;
+        Map<Class<?>, BeanMethod> taken = new HashMap<>();
+        for (ListenerMethod one : methods) {
+            BeanMethod other = taken.put(one.eventClass, one.method);
+            one.method.require(other == null, "takes the same events as " + other + "; give each its own consumer");
+        }
+    }
+
+    void handle(List<StreamEntry<byte[]>> values, long epoch) {
+        List<StreamEntry<Object>> entries = values.stream().map(this::decoded).toList();
+        List<StreamEntry<Object>> run = new ArrayList<>();
+        ListenerMethod current = null;
+        for (StreamEntry<Object> entry : entries) {
+            ListenerMethod method = byClass.computeIfAbsent(entry.value().getClass(), this::methodFor).orElse(null);
+            if (method == null) {
+                continue;
+            }
+            if (current != null && !current.equals(method)) {
+                current.handle(run, epoch);
+                run.clear();
+            }
+            current = method;
+            run.add(entry);
+        }
+        if (current != null) {
+            current.handle(run, epoch);
+        }
+    }
+
+    private StreamEntry<Object> decoded(StreamEntry<byte[]> entry) {
+        return new StreamEntry<>(entry.position(), entry.time(), entry.streams(), entry.headers(),
+                Objects.requireNonNull(codec.decode(entry.value()), "the codec has returned null"));
+    }
+
+    private Optional<ListenerMethod> methodFor(Class<?> event) {
+        List<ListenerMethod> fitting = methods.stream().filter(one -> one.eventClass.isAssignableFrom(event)).toList();
+        Optional<ListenerMethod> best = fitting.stream()
+                .filter(one -> fitting.stream().allMatch(other -> other.eventClass.isAssignableFrom(one.eventClass)))
+                .findFirst();
+        if (best.isEmpty() && !fitting.isEmpty()) {
+            throw new IllegalStateException(fitting.stream().map(one -> one.method).toList() + " all take a "
+                    + event.getName() + "; add a method for exactly that type");
+        }
+        return best;
+    }
+}

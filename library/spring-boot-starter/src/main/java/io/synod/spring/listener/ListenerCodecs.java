@@ -1,0 +1,97 @@
+package io.synod.spring.listener;
+
+import io.synod.Codec;
+import io.synod.spring.JacksonCodec;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Chooses the codec of a consumer's methods. */
+final class ListenerCodecs {
+
+    private ListenerCodecs() {}
+
+    /** The name is that of a bean, or is empty. */
+    static Codec<?> choose(ConfigurableListableBeanFactory beans, String name, List<ListenerMethod> methods) {
+        if (!name.isEmpty()) {
+            Class<?> decoded = decodedBy(beans, name);
+            methods.forEach(one -> one.method.require(
+                    decoded.isAssignableFrom(one.eventClass) || one.eventClass.isAssignableFrom(decoded),
+                    "cannot take the " + decoded.getName() + " of the codec '" + name + "'"));
+            return beans.getBean(name, Codec.class);
+        }
+        List<String> fitting = Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, Codec.class))
+                .filter(bean -> decodedBy(beans, bean) != Object.class
+                        && methods.stream().allMatch(one -> typeOf(beans, bean).isAssignableFrom(one.eventType)))
+                .toList();
+        if (fitting.size() > 1) {
+            throw new IllegalStateException("the codecs " + fitting + " all fit; name one in the attribute 'codec'");
+        }
+        return fitting.isEmpty() ? builtIn(beans, methods) : beans.getBean(fitting.getFirst(), Codec.class);
+    }
+
+    private static Class<?> decodedBy(ConfigurableListableBeanFactory beans, String name) {
+        return typeOf(beans, name).toClass();
+    }
+
+    private static ResolvableType typeOf(ConfigurableListableBeanFactory beans, String name) {
+        ResolvableType ofClass = ResolvableType.forInstance(beans.getBean(name)).as(Codec.class).getGeneric(0);
+        return ofClass.resolve() != null || !beans.containsBeanDefinition(name) ? ofClass
+                : beans.getMergedBeanDefinition(name).getResolvableType().as(Codec.class).getGeneric(0);
+    }
+
+    private static Codec<?> builtIn(ConfigurableListableBeanFactory beans, List<ListenerMethod> methods) {
+        List<Class<?>> families = methods.stream().flatMap(one -> familiesOf(one.eventClass)).distinct().toList();
+        Class<?> family = families.getFirst();
+        if (families.size() > 1 || family == Object.class) {
+            throw new IllegalStateException("the events must be of one type or one sealed family, but are of "
+                    + families.stream().map(Class::getName).toList() + "; or define a Codec bean for them");
+        }
+        if (family == String.class) {
+            return Codec.TEXT;
+        }
+        if (family == byte[].class) {
+            return Codec.BYTES;
+        }
+        if (!ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ListenerCodecs.class.getClassLoader())) {
+            throw new IllegalStateException(family.getName() + " needs a Codec bean, or spring-boot-starter-jackson");
+        }
+        return Json.codec(beans, family, methods.getFirst().eventType);
+    }
+
+    /** Returns the topmost sealed types above a type, or else the type. Decoding as a subtype would misread others. */
+    private static Stream<Class<?>> familiesOf(Class<?> type) {
+        List<Class<?>> above = Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()),
+                Stream.of(type.getInterfaces())).flatMap(ListenerCodecs::familiesOf).filter(ListenerCodecs::isFamily)
+                .toList();
+        return above.isEmpty() ? Stream.of(type) : above.stream();
+    }
+
+    private static boolean isFamily(Class<?> type) {
+        return type.isSealed() && !type.isEnum() && !type.getName().startsWith("java.");
+    }
+
+    /** This class is loaded only if the application has Jackson. */
+    private static final class Json {
+
+        static Codec<?> codec(ConfigurableListableBeanFactory beans, Class<?> family, ResolvableType event) {
+            JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable(JsonMapper::new);
+            if (isFamily(family)) {
+                return JacksonCodec.events(mapper, family);
+            }
+            return !event.hasGenerics() ? JacksonCodec.of(mapper, family)
+                    : JacksonCodec.of(mapper, new TypeReference<Object>() {
+                        @Override
+                        public Type getType() {
+                            return event.getType();
+                        }
+                    });
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.synod.spring.listener;
+
+import io.micrometer.observation.ObservationRegistry;
+import io.synod.Codec;
+import io.synod.ConsumerClaim;
+import io.synod.Log;
+import io.synod.LogConsumer;
+import io.synod.LogStream;
+import io.synod.Synod;
+import io.synod.spring.container.Cursor;
+import io.synod.spring.container.Endpoint;
+import io.synod.spring.container.ListenerContainer;
+import io.synod.spring.container.PositionStore;
+import io.synod.spring.container.ResetHook;
+import io.synod.spring.observation.HandlerObservations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.log.LogAccessor;
+import org.springframework.util.ClassUtils;
+
+/** Makes a listener from the methods of one consumer, and checks their attributes. */
+record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, List<ListenerMethod> methods,
+        @Nullable BeanMethod reset) {
+
+    private static final LogAccessor logger = new LogAccessor(SynodListeners.class);
+
+    static String resolve(ConfigurableListableBeanFactory beans, BeanMethod method, String text) {
+        String resolved = Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), "");
+        method.require(!resolved.contains("${"), "has a placeholder without a value: " + resolved);
+        method.require(!resolved.contains("#{"), "may have placeholders, but no expression: " + resolved);
+        return resolved;
+    }
+
+    Listener create() {
+        Log<byte[]> log = beans.getBean(Synod.class).log(Codec.BYTES);
+        String[] streams = streams();
+        LogStream<byte[]> stream = log.stream(streams);
+        Duration lease = duration("lease", SynodListener::lease, "10s");
+        Duration hungAfter = duration("hungAfter", SynodListener::hungAfter, "60s");
+        Supplier<LogConsumer<byte[]>> consumers =
+                () -> log.consumer(consumer).streams(streams).lease(lease).hungAfter(hungAfter);
+        LogConsumer<byte[]> unclaimed = consumers.get();
+        PositionStore store = store(unclaimed);
+        ResetHook hook = hook(stream);
+        Dispatcher dispatcher =
+                new Dispatcher(methods, ListenerCodecs.choose(beans, text("codec", SynodListener::codec, ""), methods));
+        HandlerObservations observations = new HandlerObservations(
+                beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
+        Endpoint endpoint = new Endpoint(consumer, "the listener '" + consumer + "'", stream, consumers,
+                claim -> store.cursor(withEpoch(claim), hook),
+                (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
+                batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter);
+        return new Listener(consumer, new ListenerContainer(endpoint), unclaimed,
+                new ProgressWaits(consumer, stream, store), !(store instanceof PositionStore.InLog), isAutoStartup());
+    }
+
+    private static ConsumerClaim<byte[]> withEpoch(@Nullable ConsumerClaim<byte[]> claim) {
+        if (claim == null || claim.epoch() == 0) {
+            throw new Cursor.UselessClaimException("the cluster gives its consumer no owner. A listener needs servers"
+                    + " of 0.5.0 or later after 'synod upgrade', and a token that may write the consumer");
+        }
+        return claim;
+    }
+
+    private ResetHook hook(LogStream<byte[]> stream) {
+        BeanMethod method = reset;
+        if (method == null) {
+            return new ResetHook(consumer, stream, null, false);
+        }
+        return method.declared().getParameterCount() == 1 ? new ResetHook(consumer, stream, method::invoke, true)
+                : new ResetHook(consumer, stream, unused -> method.invoke(), false);
+    }
+
+    private PositionStore store(LogConsumer<byte[]> unclaimed) {
+        String name = text("transactionManager", SynodListener::transactionManager, "");
+        if (name.equals("none")) {
+            return new PositionStore.InLog(unclaimed);
+        }
+        if (ClassUtils.isPresent("org.springframework.transaction.TransactionManager", getClass().getClassLoader())) {
+            PositionStore row = ListenerTransactions.store(beans, consumer, name,
+                    Stream.concat(methods.stream().map(one -> one.method), Stream.ofNullable(reset)).toList());
+            if (row != null) {
+                return row;
+            }
+        }
+        if (!name.isEmpty()
+                || BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 0) {
+            throw new IllegalStateException("the database has no transaction manager; define one, or "
+                    + ListenerTransactions.OPT_OUT);
+        }
+        logger.info("the listener '" + consumer + "' has no transaction manager, so values may come more than once");
+        return new PositionStore.InLog(unclaimed);
+    }
+
+    private String[] streams() {
+        List<List<String>> all = methods.stream().map(one -> Stream.of(one.annotation.streams())
+                .map(name -> resolve(beans, one.method, name)).sorted().distinct().toList()).distinct().toList();
+        if (all.size() > 1) {
+            throw new IllegalStateException("its methods must have the same streams, but have " + all);
+        }
+        return all.getFirst().toArray(String[]::new);
+    }
+
+    private int batchSize() {
+        boolean isBatch = methods.stream().anyMatch(one -> one.isBatch);
+        int size = number("batchSize", SynodListener::batchSize, isBatch ? 500 : 1, 1);
+        if (size > 1 && !isBatch) {
+            throw new IllegalStateException("batchSize needs a method that takes a List");
+        }
+        return size;
+    }
+
+    private boolean isAutoStartup() {
+        String text = text("autoStartup", SynodListener::autoStartup, "true");
+        if (!text.matches("(?i)true|false")) {
+            throw new IllegalStateException("autoStartup is '" + text + "'; must be true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    private int number(String name, Function<SynodListener, String> attribute, int byDefault, int min) {
+        String text = text(name, attribute, Integer.toString(byDefault));
+        if (!text.matches("\\d{1,9}") || Integer.parseInt(text) < min) {
+            throw new IllegalStateException(name + " is '" + text + "'; must be a number of " + min + " or more");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private Duration duration(String name, Function<SynodListener, String> attribute, String byDefault) {
+        String text = text(name, attribute, byDefault);
+        try {
+            return DurationStyle.detectAndParse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException(name + " is '" + text + "'; must be a duration, such as " + byDefault, e);
+        }
+    }
+
+    private String text(String name, Function<SynodListener, String> attribute, String byDefault) {
+        List<String> given = methods.stream().map(one -> resolve(beans, one.method, attribute.apply(one.annotation)))
+                .filter(text -> !text.isEmpty()).distinct().toList();
+        if (given.size() > 1) {
+            throw new IllegalStateException("its methods disagree on " + name + ": " + given);
+        }
+        return given.isEmpty() ? byDefault : given.getFirst();
+    }
+}

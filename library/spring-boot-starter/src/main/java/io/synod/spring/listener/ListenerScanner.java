@@ -1,0 +1,99 @@
+package io.synod.spring.listener;
+
+import io.synod.Position;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.log.LogAccessor;
+import org.springframework.util.ClassUtils;
+
+/** Finds the annotated methods of all beans, and groups them by their consumers. */
+final class ListenerScanner {
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Map<String, List<ListenerMethod>> methods = new TreeMap<>();
+    private final Map<String, BeanMethod> resets = new HashMap<>();
+
+    private ListenerScanner(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    /** Returns the listeners, and throws an {@link IllegalStateException} if one is declared wrongly. */
+    static List<Listener> scan(ConfigurableListableBeanFactory beans) {
+        ListenerScanner scanner = new ListenerScanner(beans);
+        scanner.forEach(SynodListener.class, scanner::addListener);
+        scanner.forEach(SynodReset.class, scanner::addReset);
+        return scanner.methods.entrySet().stream().map(one -> scanner.listener(one.getKey(), one.getValue())).toList();
+    }
+
+    private <A extends Annotation> void forEach(Class<A> annotation, BiConsumer<BeanMethod, A> action) {
+        for (String name : beans.getBeanNamesForType(Object.class)) {
+            Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null : typeOf(name);
+            if (type != null && AnnotationUtils.isCandidateClass(type, annotation)) {
+                annotated(type, annotation)
+                        .forEach((method, found) -> action.accept(BeanMethod.of(beans, name, type, method), found));
+            }
+        }
+    }
+
+    private @Nullable Class<?> typeOf(String name) {
+        Object made = beans.getSingleton(name);
+        Class<?> type = made != null && AopUtils.isAopProxy(made) ? AopProxyUtils.ultimateTargetClass(made)
+                : AutoProxyUtils.determineTargetClass(beans, name);
+        return type == null || type.getName().startsWith("org.springframework.") ? null : ClassUtils.getUserClass(type);
+    }
+
+    private static <A extends Annotation> Map<Method, A> annotated(Class<?> type, Class<A> annotation) {
+        try {
+            return MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<A>) method ->
+                    AnnotatedElementUtils.findMergedAnnotation(method, annotation));
+        } catch (IllegalStateException | LinkageError e) {
+            // The bean of a library may have methods whose optional types are missing.
+            new LogAccessor(ListenerScanner.class).warn("cannot look for listeners in " + type.getName() + ": " + e);
+            return Map.of();
+        }
+    }
+
+    private void addListener(BeanMethod method, SynodListener annotation) {
+        methods.computeIfAbsent(ListenerFactory.resolve(beans, method, annotation.consumer()),
+                unused -> new ArrayList<>()).add(new ListenerMethod(method, annotation));
+    }
+
+    private void addReset(BeanMethod method, SynodReset annotation) {
+        List<Class<?>> parameters = List.of(method.declared().getParameterTypes());
+        method.require(parameters.isEmpty() || parameters.equals(List.of(Position.class)),
+                "must take nothing, or a Position");
+        String named = ListenerFactory.resolve(beans, method, annotation.consumer());
+        List<String> consumers = methods.entrySet().stream()
+                .filter(one -> named.isEmpty()
+                        ? one.getValue().stream().anyMatch(its -> its.method.beanName().equals(method.beanName()))
+                        : one.getKey().equals(named))
+                .map(Map.Entry::getKey).toList();
+        method.require(consumers.size() == 1, "must name in @SynodReset one of the consumers " + methods.keySet());
+        BeanMethod other = resets.put(consumers.getFirst(), method);
+        method.require(other == null, "resets the same consumer as " + other);
+    }
+
+    private Listener listener(String consumer, List<ListenerMethod> its) {
+        try {
+            return new ListenerFactory(beans, consumer, its, resets.get(consumer)).create();
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("the listener '" + consumer + "' of " + its.getFirst().method
+                    + " cannot start: " + e.getMessage(), e);
+        }
+    }
+}
