@@ -4,7 +4,7 @@ import { Plots } from './plots.js';
 import { Stream } from './stream.js';
 import { setService } from './submit.js';
 import { showValue } from './value-pane.js';
-import { clock, millis } from './values.js';
+import { clock, millis, visible } from './values.js';
 
 const LOOK_MILLIS = 1000;
 const $ = (id) => document.getElementById(id);
@@ -162,14 +162,31 @@ function eventsGo(log) {
   return when.length ? ['warn', `The oldest events of all streams go ${when.join(', or ')}.`] : null;
 }
 
+const CONSUMER_LEVELS = { STUCK: 'bad', HUNG: 'bad', ABANDONED: 'warn' };
+
+function failureRemark({ stuck, hung, position, stream, error, message, attempts, since }) {
+  const remark = document.createElement('span');
+  remark.append(`${stuck ? 'Since' : 'Last error,'} ${clock(since)}${position ? `, at ${position}` : ''}`);
+  if (stream) remark.append(' of ', visible(stream));
+  if (attempts > 1) remark.append(`, ${count(attempts)} attempts`);
+  remark.append(': ', hung ? 'the handler did not return' : visible(error ?? 'an error'));
+  if (message) remark.append(': ', visible(message));
+  return [stuck ? 'bad' : '', remark];
+}
+
 function consumers(log) {
   const all = (log?.consumers ?? []).map((role) => ({ role }));
   const others = (log?.consumerCount ?? 0) - all.length;
-  table('consumers', ['', 'position', 'values behind', 'retention used', 'last move'], all, ({ role: c }) => ({
-    cells: [c.name, c.position, count(c.valuesBehind),
-      c.retained ? [c.retentionUsed >= 0.5 ? 'warn' : '', `${count(100 * c.retentionUsed)} %`] : ['bad', 'passed'], clock(c.movedAt)],
-    remark: others > 0 && c === all.at(-1).role && ['', `synod consumers lists ${count(others)} more, which are less far behind.`],
+  const heads = ['', 'position', 'values behind', 'retention used', 'last move', 'state', 'parked', 'owner'];
+  table('consumers', heads, all, ({ role: c }) => ({
+    cells: [visible(c.name), c.position, count(c.valuesBehind),
+      c.retained ? [c.retentionUsed >= 0.5 ? 'warn' : '', `${count(100 * c.retentionUsed)} %`] : ['bad', 'passed'], clock(c.movedAt),
+      [CONSUMER_LEVELS[c.state], words(c.state)], [c.parked && 'warn', count(c.parked)], c.owner ? visible(c.owner) : '–'],
+    remark: c.failure && failureRemark(c.failure),
   }));
+  if (others > 0) {
+    $('consumers').tBodies[0].append(line('td', [`synod consumers lists ${count(others)} more, which are less urgent.`], heads.length));
+  }
 }
 
 /** Fills a table: a row for each member, and one below it for what is to be remarked. */
@@ -200,7 +217,7 @@ function line(tag, cells, span) {
   cells.forEach((cell, i) => {
     const [kind, text] = Array.isArray(cell) ? cell : ['', cell];
     const element = document.createElement(tag);
-    element.textContent = text;
+    element.append(text ?? '');
     if (kind) element.className = kind;
     if (tag === 'th') element.scope = 'col';
     if (span && i === cells.length - 1) element.colSpan = span - i;

@@ -4,6 +4,7 @@ import { address, fragmentOf, go } from './address.js';
 import { onToken } from './access.js';
 import { read, RETRY_MILLIS } from './history.js';
 import { formatted } from './json.js';
+import { ofObject } from './objects.js';
 import { bytesOf, placeOf, streamLink, visible } from './values.js';
 
 const $ = (id) => document.getElementById(id);
@@ -65,7 +66,9 @@ function tell(text) {
 }
 
 function show(value) {
-  const size = `${bytesOf(value).toLocaleString()} bytes${value.encoding ? ' that are not text, in base64' : ''}`;
+  const call = ofObject(value);
+  const form = call ? ' of a replicated object or a set of locks' : ' that are not text, in base64';
+  const size = `${bytesOf(value).toLocaleString()} bytes${value.encoding ? form : ''}`;
   tell(`${value.erased ? 'This value was erased, with its headers. ' : ''}Number ${value.number} of session `
     + `${value.session}${value.erased ? '' : `, ${size}`}${value.time ? `, at ${value.time}` : ''}.`);
   $('whole-copy').hidden = $('whole-value').hidden = Boolean(value.erased);
@@ -77,7 +80,7 @@ function show(value) {
     return element;
   })));
   stored = value.value;
-  pretty = value.encoding ? null : formatted(stored);
+  pretty = value.encoding ? call : formatted(stored);
   $('whole-stored').hidden = pretty === null;
   $('whole-copied').textContent = '';
   $('whole-body').hidden = false;

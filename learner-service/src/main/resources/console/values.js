@@ -1,6 +1,7 @@
 // Shows values so that no two look the same: what cannot be seen has a name, and what is long can be opened.
 
 import { link, toStream } from './address.js';
+import { ofObject } from './objects.js';
 
 const CHARACTERS_SHOWN = 120;
 const utf8 = new TextEncoder();
@@ -50,13 +51,19 @@ export function clock(time) {
   return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString([], hours) : date.toLocaleString([], hours);
 }
 
+function contentOf(value, call) {
+  if (value.erased) return [mark('erased')];
+  if (call) return [mark('object'), ' ', ...marked(beginning(call))];
+  return value.encoding ? [mark('bytes, in base64'), ` ${beginning(value.value)}`] : marked(beginning(value.value));
+}
+
 /** A row of the list. */
 export function row(value) {
   const opens = { value: placeOf(value) };
-  const text = element('td', 'text', ...(value.erased ? [mark('erased')] : value.encoding
-    ? [mark('bytes, in base64'), ` ${beginning(value.value)}`] : marked(beginning(value.value))));
+  const call = ofObject(value);
+  const text = element('td', 'text', ...contentOf(value, call));
   text.dir = 'auto';
-  if (value.value.length > CHARACTERS_SHOWN) {
+  if ((call ?? value.value).length > CHARACTERS_SHOWN) {
     text.append('… ', link(opens, `all ${bytesOf(value).toLocaleString()} bytes`));
   }
   const headers = Object.entries(value.headers ?? {})
@@ -80,5 +87,5 @@ export function matches(value, words) {
   const headers = Object.entries(value.headers ?? {})
     .flatMap(([name, text]) => [`${name}: ${text}`, `${name}:${text}`]);
   return [value.session, String(value.instance), placeOf(value)].includes(words)
-    || [value.value, ...value.streams ?? [], ...headers].some((text) => text.toLowerCase().includes(words));
+    || [ofObject(value) ?? value.value, ...value.streams ?? [], ...headers].some((text) => text.toLowerCase().includes(words));
 }

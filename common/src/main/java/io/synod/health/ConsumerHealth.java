@@ -74,7 +74,7 @@ public final class ConsumerHealth {
     }
 
     private static String phrase(String words, String text) {
-        return text.isEmpty() ? "" : words + text.replaceAll("\\p{Cc}", "?");
+        return text.isEmpty() ? "" : words + ServiceReport.printable(text);
     }
 
     /** A learner that lags sees no renewals and no recoveries, so only the most advanced one counts. */

@@ -421,7 +421,12 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
      * a client that ignores the rules for names can create a name with such characters.
      */
     public static String quoted(String consumer) {
-        return "'" + consumer.replaceAll("\\p{Cc}", "?") + "'";
+        return "'" + printable(consumer) + "'";
+    }
+
+    /** Replaces control characters, and the marks that would reverse the rest of a sentence. */
+    static String printable(String text) {
+        return text.replaceAll("[\\p{Cc}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]", "?");
     }
 
     /** Returns in words the state of the service's main role; "ready" if the service reports none. */

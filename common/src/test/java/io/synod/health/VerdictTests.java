@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +54,33 @@ class VerdictTests {
     @Test
     void healthy() {
         expect(GOOD, HEALTHY, true, true);
+    }
+
+    @Test
+    void aConsumerThatFailsHangsOrIsAbandonedIsNamedAsTheMostAdvancedLearnerSeesIt() {
+        setLog("learner-0", "consumerCount", 0);
+        setLog("learner-1", "consumerCount", 1);
+        Map.of("name", "mail", "state", "STUCK", "owner", "a\nb", "valuesBehind", "3", "failure/position", "4:0",
+                "failure/error", "Bad", "failure/message", "secret").forEach(this::setConsumer);
+        set("learner-1", "delivered", 8_999);
+        expect(GOOD, HEALTHY, true, true);
+        set("learner-1", "delivered", 9_001);
+        String stuck = "A consumer is stuck. 'mail' %s. See 'synod consumers'.";
+        expect(WARN, stuck.formatted("fails at 4:0 with Bad; its owner is 'a?b'"), true, true);
+        setConsumer("state", "HUNG");
+        expect(WARN, stuck.formatted("hangs at 4:0; its owner is 'a?b'"), true, true);
+        setConsumer("state", "ABANDONED");
+        expect(WARN, stuck.formatted("has lost its owner, and nobody has taken over. Start its application"), true,
+                true);
+        setConsumer("valuesBehind", "0");
+        expect(GOOD, HEALTHY, true, true);
+        setConsumer("parked", "2");
+        expect(WARN, "Values are parked. 'mail' has left 2 of its values unhandled. See 'synod consumers show', and"
+                + " then 'retry' or 'skip'.", true, true);
+    }
+
+    private void setConsumer(String field, String value) {
+        Objects.requireNonNull(views.get("learner-1")).put("/log/consumers/0/" + field, value);
     }
 
     @Test

@@ -28,6 +28,7 @@ final class ConsumerAdmin {
 
     private static final String PATH = "/api/consumers";
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final Duration REPEAT_MAX = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(300);
 
     private final ClusterAccess access;
@@ -145,7 +146,7 @@ final class ConsumerAdmin {
 
     /** Repeats a change through an election, since a learner gives up after three seconds. */
     private JsonCalls.Answer post(String verb, ObjectNode body) throws InterruptedException {
-        long endNanos = System.nanoTime() + ANSWER_MAX.toNanos();
+        long endNanos = System.nanoTime() + REPEAT_MAX.toNanos();
         JsonCalls.Answer unknown = null;
         while (true) {
             JsonCalls.Answer answer;

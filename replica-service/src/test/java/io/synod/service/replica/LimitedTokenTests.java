@@ -61,23 +61,25 @@ class LimitedTokenTests {
             "readIntegrationGraph", "rebuildIntegrationGraph", "listMetrics", "readMetric", "listLoggers", "readLogger",
             "setLogger", "transferLog", "transferSnapshot", "listSnapshots", "listNewestCheckpoints",
             "transferCheckpoint", "readRetention", "readStored", "transferErasures", "transferOrigins", "transferState",
-            "readEnvelopes");
+            "readEnvelopes", "transferFailures");
 
     @TempDir
     private static Path directory;
     private static GuardedReplica replica;
     private static long instance;
+    private static String failing = "";
 
     @BeforeAll
     static void start() throws IOException {
         replica = new GuardedReplica(directory,
                 "owner operator write:stream:secret write:consumer:secret write:object:secret write:stream:both",
                 "other operator write:stream:own write:consumer:own write:lock:own write:stream:both",
-                "renewed submitter write:stream:own",
+                "renewed submitter write:stream:own", "watcher reader read:consumer:secret",
                 "lister reader read:stream:x read:stream:b- read:stream:b-1 read:stream:d- read:stream:c-");
         for (String stream : List.of("secret", "own", "a-1", "b-1", "b-2", "bb", "d-1", "e-1")) {
             succeed(OPS, "POST /api/values?stream=" + stream, stream);
         }
+        failing = succeed(OPS, "POST /api/values?stream=secret", "secret").path("instance") + ":0";
         succeed(OPS, "POST /api/appends", move("secret"));
         succeed(OPS, "POST /api/erasures", "{'stream':'secret-erased'}");
         instance = succeed(OPS, "GET /api/position", "").path("instance").asLong();
@@ -246,6 +248,9 @@ class LimitedTokenTests {
                 door.admitsOnlyOwner("?name=synod-skips/secret", "");
                 assertThat(door.send(OWNER, "?name=secret", "").status()).isEqualTo(403);
             }
+            case "readConsumer" -> door.admitsOnlyOwner("?name=secret", "");
+            case "claimConsumer", "renewConsumer", "releaseConsumer", "parkConsumer", "unparkConsumer", "resetConsumer",
+                    "deleteConsumer", "skipConsumer", "retryConsumer" -> probeConsumer(door);
             case "readObjectHistory" -> door.admitsOnlyOwner("?name=secret", "");
             case "previewErasure" -> door.admitsOnlyOwner("?stream=secret", "");
             case "eraseStream" -> {
@@ -260,9 +265,31 @@ class LimitedTokenTests {
         }
     }
 
+    /** Claims a new consumer, parks a value, and returns the epoch as a member of a body. */
+    private static String claimAndPark(String name) throws IOException {
+        String epoch = ",'epoch':"
+                + succeed(OWNER, "POST /api/consumers/claim", "{'name':'" + name + "','owner':'o'}").path("epoch");
+        succeed(OWNER, "POST /api/consumers/park", "{'name':'" + name + "'" + epoch + ",'position':'" + failing
+                + "','stream':'secret-stream','error':'Bad','message':'secret-message'}");
+        return epoch;
+    }
+
+    private static void probeConsumer(Door door) throws IOException {
+        String name = "secret-" + door.call.id() + door.port + door.inConnection;
+        String epoch = claimAndPark(name);
+        String position = ",'position':'" + failing + "'";
+        door.admitsOnlyOwner("", json("{'name':'" + name + "'" + switch (door.call.id()) {
+            case "claimConsumer", "releaseConsumer" -> ",'owner':'o'";
+            case "renewConsumer", "parkConsumer", "unparkConsumer" -> epoch + position;
+            case "resetConsumer" -> ",'from':'earliest'";
+            case "skipConsumer" -> position;
+            default -> "";
+        } + "}"));
+    }
+
     private static void refusesWideReads(Door door, String... headers) throws IOException {
         for (String query : List.of("", "?stream=*", "?stream=ow*", "?stream=own&stream=secret", "?stream=own%0Asecret",
-                "?client=1/0", "?object=secret", "?stream=own&object=secret")) {
+                "?client=1/0", "?object=secret", "?stream=own&object=secret", "?stream=own&consumer=secret&epoch=1")) {
             door.refuses(query, "", headers);
         }
     }
@@ -330,6 +357,16 @@ class LimitedTokenTests {
                 assertThat(outcome == 6).as("%s gets %d for %s", token, outcome, value).isEqualTo(token.equals(OTHER));
             }
             socket.abort();
+        }
+    }
+
+    @Test
+    void aFailureShowsItsStreamAndMessageOnlyToWhoMayReadThatStream() throws IOException {
+        claimAndPark("secret-failing");
+        for (String call : List.of("GET /api/consumers", "GET /api/consumers/state?name=secret-failing")) {
+            assertThat(succeed(OWNER, call, "").toString()).contains("secret-stream", "secret-message");
+            assertThat(succeed("watcher", call, "").toString()).contains("Bad").doesNotContain("secret-stream",
+                    "secret-message");
         }
     }
 

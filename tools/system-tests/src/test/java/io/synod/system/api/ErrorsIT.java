@@ -58,7 +58,7 @@ class ErrorsIT {
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
             "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503",
             "POST /api/erasures 404", "POST /api/retention 404", "GET /api/retention 409",
-            "GET /actuator/backup/{path} 409");
+            "GET /actuator/backup/{path} 409", "POST /api/consumers/delete 409");
     /**
      * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
      * just after it has answered.
@@ -100,8 +100,10 @@ class ErrorsIT {
             requestsThatNoCallTakes(cluster);
             atALearnerThatKeepsNothing(cluster);
             ofWhatIsGone(cluster);
-            whileNobodyLeads(cluster);
-            withoutAQuorum(cluster);
+            ConsumerErrors consumers = new ConsumerErrors(http, errors, cluster.httpPort(LEARNER));
+            consumers.refusals();
+            whileNobodyLeads(cluster, consumers);
+            withoutAQuorum(cluster, consumers);
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
         provoked.addAll(errors.provoked());
@@ -330,13 +332,14 @@ class ErrorsIT {
         }
     }
 
-    private void whileNobodyLeads(ProcessCluster cluster) {
+    private void whileNobodyLeads(ProcessCluster cluster, ConsumerErrors consumers) {
         cluster.kill("proposer-0");
         overloadedAndNotSubmitted(cluster, "/api/values", LARGE);
         overloadedAndNotSubmitted(cluster, "/api/appends", APPEND.replace("x", LARGE));
         HttpRequest raise = request(cluster, LEARNER, RETENTION)
                 .POST(BodyPublishers.ofString("{\"age\":\"unlimited\"}")).build();
         CompletableFuture<HttpResponse<String>> raised = http.sendAsync(raise, BodyHandlers.ofString());
+        consumers.whileNobodyLeads();
         tooManyErasuresWait(cluster);
         expect("POST /api/retention 504", raised.join(), "may be decided");
         cluster.synod().run("start", "proposer", "1").requireOk();
@@ -364,7 +367,7 @@ class ErrorsIT {
         expect("POST " + path + " 503", firstWaited ? waited : second, "before the deadline");
     }
 
-    private void withoutAQuorum(ProcessCluster cluster) {
+    private void withoutAQuorum(ProcessCluster cluster, ConsumerErrors consumers) {
         Await.until("values are taken again", SOON,
                 () -> post(cluster, CLIENT, "/api/values", "x", "Accept", "*/*").statusCode() == 201);
         cluster.signal("acceptor-1", "STOP");
@@ -385,6 +388,7 @@ class ErrorsIT {
             expect("POST /api/retention 503", json(cluster, LEARNER, RETENTION, "{\"age\":\"unlimited\"}"),
                     "only 1 of the 2 required");
             expect("POST /actuator/trim 503", trim(cluster, LEARNER, "1"), "too few acceptors answered");
+            consumers.withoutAQuorum();
             Await.until("health says that there is no quorum", SOON,
                     () -> get(cluster, LEARNER, "/actuator/health").statusCode() == 503);
             provoked.add("GET /actuator/health 503");

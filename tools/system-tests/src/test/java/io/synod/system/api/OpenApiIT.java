@@ -87,6 +87,7 @@ class OpenApiIT {
             operations();
             erasures();
             retention();
+            owners();
             ofServices();
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
@@ -119,6 +120,7 @@ class OpenApiIT {
             operations();
             erasures();
             retention();
+            owners();
         }
         requireAllSeen();
     }
@@ -196,6 +198,7 @@ class OpenApiIT {
         assertThat(call(409, "POST /api/appends", append).path("conflicts")).hasSize(2);
         call(400, "POST /api/appends", "{\"iff\":[]}");
         assertThat(call(200, "GET /api/consumers", "").path("consumers")).hasSize(1);
+        call(409, "POST /api/consumers/delete", "{\"name\":\"billing\"}");
     }
 
     private void reads() {
@@ -281,6 +284,8 @@ class OpenApiIT {
     private void retention() {
         String lower = "{\"age\":\"6d\",\"bytes\":\"3GB\",\"instances\":\"unlimited\",\"confirm\":true}";
         assertThat(call(409, "POST /api/retention", lower).path("detail").asString()).contains("synod upgrade");
+        consumer(409, "claim", ",'owner':'a'");
+        consumer(409, "reset", ",'from':'earliest'");
         raiseLevel(5);
 
         assertThat(call(200, "GET /api/retention?age=6d&bytes=3GB&instances=unlimited", "").at("/lowering/from")
@@ -316,6 +321,37 @@ class OpenApiIT {
                 .contains("learner 0");
         assertThat(call(200, "POST /api/erasures", "{\"stream\":\"seat\",\"upTo\":\"2:0\"}", "Synod-Log",
                 made.path("logId").asString()).path("found").asBoolean(true)).isFalse();
+    }
+
+    private void owners() {
+        long epoch = consumer(200, "claim", ",'owner':'a','leaseMillis':60000").path("epoch").asLong();
+        consumer(409, "claim", ",'owner':'b'");
+        String read = "/values?from=1&consumer=mail&epoch=" + epoch;
+        JsonNode page = call(200, "GET /api" + read, "");
+        open("GET /ws" + read).end();
+        String position = ",'position':'" + page.at("/values/0/instance") + ":0'";
+        String value = ",'epoch':" + epoch + position;
+        String fault = value + ",'stream':'s','error':'Bad','message':'why','hung':false,'attempts':2";
+        consumer(200, "park", fault);
+        assertThat(consumer(200, "retry", position).at("/parked/0/message").asString()).isEqualTo("why");
+        consumer(200, "unpark", value);
+        consumer(200, "renew", fault);
+        assertThat(call(200, "GET /api/consumers", "").toString()).contains("STUCK", "why");
+        if (!isMember) {
+            assertThat(call(409, "POST /api/appends",
+                    "{'moves':[{'consumer':'mail','from':null,'to':'2:0','epoch':1}]}".replace('\'', '"'))
+                    .path("fenced").asBoolean()).isTrue();
+        }
+        consumer(200, "skip", position);
+        call(409, "GET /api" + read, "");
+        consumer(200, "release", ",'owner':'a'" + fault);
+        consumer(200, "reset", ",'from':'latest','log':" + page.path("logId"));
+        call(200, "GET /api/consumers/state?name=mail", "");
+        consumer(200, "delete", "");
+    }
+
+    private JsonNode consumer(int status, String verb, String members) {
+        return call(status, "POST /api/consumers/" + verb, ("{'name':'mail'" + members + "}").replace('\'', '"'));
     }
 
     private void ofServices() {

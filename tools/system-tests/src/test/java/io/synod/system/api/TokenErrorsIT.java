@@ -77,7 +77,8 @@ class TokenErrorsIT {
         String[] parts = error.split(" ");
         URI uri =
                 URI.create("http://127.0.0.1:" + cluster.httpPort("learner-0") + parts[1].replaceAll("\\{\\w+}", "1")
-                        + (parts[1].endsWith("/preview") ? "?stream=other" : ""));
+                        + (parts[1].endsWith("/preview") ? "?stream=other" : "")
+                        + (parts[1].startsWith("/api/consumers/") ? "?name=other" : ""));
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(30))
                 .method(parts[0], parts[0].equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}"))
                 .header("Content-Type", "application/json");
