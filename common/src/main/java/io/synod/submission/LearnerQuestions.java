@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -58,8 +59,12 @@ final class LearnerQuestions {
         this.effects = effects;
     }
 
-    /** Asks all learners whether they support streams. One must answer, and all that answer must agree (rule T12). */
-    void confirmStreams(Runnable confirmed, Consumer<Conclusive> failed) {
+    /**
+     * Asks all learners whether they support streams. One must answer, and all that answer must agree (rule T12).
+     *
+     * @param confirmed receives the lowest protocol level that a learner has named
+     */
+    void confirmStreams(IntConsumer confirmed, Consumer<Conclusive> failed) {
         new LevelLookup(confirmed, failed).begin(learners);
     }
 
@@ -192,11 +197,12 @@ final class LearnerQuestions {
 
     private final class LevelLookup extends Lookup {
 
-        private final Runnable confirmed;
+        private final IntConsumer confirmed;
+        private int lowestLevel = Integer.MAX_VALUE;
         private boolean isAnswered;
         private String silent = "";
 
-        LevelLookup(Runnable confirmed, Consumer<Conclusive> failed) {
+        LevelLookup(IntConsumer confirmed, Consumer<Conclusive> failed) {
             super(failed);
             this.confirmed = confirmed;
         }
@@ -226,6 +232,7 @@ final class LearnerQuestions {
                     effects.accept(new SubmissionEffect.Remind(lastNumber, OBJECTIONS_NANOS));
                 }
                 isAnswered = true;
+                lowestLevel = Math.min(lowestLevel, level);
             } else {
                 end(new Denied(Obstacle.NOT_UPGRADED,
                         (level == 0 ? learner + " is of a version without streams"
@@ -238,7 +245,7 @@ final class LearnerQuestions {
         void conclude() {
             if (isAnswered && !hasEnded) {
                 hasEnded = true;
-                confirmed.run();
+                confirmed.accept(lowestLevel);
             } else {
                 end(new Denied(Obstacle.UNAVAILABLE,
                         "no learner says whether the cluster has streams (" + silent + ")"));

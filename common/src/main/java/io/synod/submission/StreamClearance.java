@@ -1,5 +1,6 @@
 package io.synod.submission;
 
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ public final class StreamClearance {
      * {@link LogId#UNKNOWN} if the confirmation came before the client knew its log's id.
      */
     private final @Nullable LogId confirmed;
+    /** The protocol level of that log when it was confirmed. The level of a log never falls. */
+    private final int level;
     private final boolean hasDecided;
     private final long decidedNanos;
     /** The client has seen that {@link #seenIn} is decided before this instance; 0 if it has seen nothing. */
@@ -24,13 +27,14 @@ public final class StreamClearance {
     private final LogId seenIn;
 
     StreamClearance(SubmissionRules rules) {
-        this(rules, null, false, 0, LogId.UNKNOWN, 0);
+        this(rules, null, 0, false, 0, LogId.UNKNOWN, 0);
     }
 
-    private StreamClearance(SubmissionRules rules, @Nullable LogId confirmed, boolean hasDecided, long decidedNanos,
-            LogId seenIn, long seenUpTo) {
+    private StreamClearance(SubmissionRules rules, @Nullable LogId confirmed, int level, boolean hasDecided,
+            long decidedNanos, LogId seenIn, long seenUpTo) {
         this.rules = rules;
         this.confirmed = confirmed;
+        this.level = level;
         this.hasDecided = hasDecided;
         this.decidedNanos = decidedNanos;
         this.seenIn = seenIn;
@@ -46,6 +50,11 @@ public final class StreamClearance {
      */
     public @Nullable LogId logFor(@Nullable EncodedAppend append, LogId present, ServedEnd read, long nowNanos) {
         return hasStreams(present) ? trustedLog(append, present, read, nowNanos) : null;
+    }
+
+    /** Returns whether a repeat under an idempotency key may have another trace. */
+    boolean keysIgnoreTraces() {
+        return level >= Levels.BOUND;
     }
 
     boolean hasStreams(LogId present) {
@@ -69,20 +78,20 @@ public final class StreamClearance {
         return present.isKnown() && rules.hasReached(append.append(), next) ? present : null;
     }
 
-    StreamClearance withStreamsIn(LogId log) {
-        return new StreamClearance(rules, log, hasDecided, decidedNanos, seenIn, seenUpTo);
+    StreamClearance withStreamsIn(LogId log, int itsLevel) {
+        return new StreamClearance(rules, log, itsLevel, hasDecided, decidedNanos, seenIn, seenUpTo);
     }
 
     /** Ties a confirmation that came before the client knew its log's id to the present log. */
     StreamClearance withPresentLog(LogId present) {
-        return confirmed != null && !confirmed.isKnown() && present.isKnown() ? withStreamsIn(present) : this;
+        return confirmed != null && !confirmed.isKnown() && present.isKnown() ? withStreamsIn(present, level) : this;
     }
 
     StreamClearance withAppendDecidedAt(long nowNanos) {
-        return new StreamClearance(rules, confirmed, true, nowNanos, seenIn, seenUpTo);
+        return new StreamClearance(rules, confirmed, level, true, nowNanos, seenIn, seenUpTo);
     }
 
     StreamClearance withSeen(LogId log, long next) {
-        return new StreamClearance(rules, confirmed, hasDecided, decidedNanos, log, next);
+        return new StreamClearance(rules, confirmed, level, hasDecided, decidedNanos, log, next);
     }
 }

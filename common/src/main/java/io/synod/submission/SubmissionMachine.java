@@ -144,8 +144,8 @@ public final class SubmissionMachine {
         if (clearance.hasStreams(present)) {
             clearPositions(caller, append);
         } else {
-            questions.confirmStreams(() -> {
-                clearance = clearance.withStreamsIn(present).withPresentLog(presentLog.get());
+            questions.confirmStreams(level -> {
+                clearance = clearance.withStreamsIn(present, level).withPresentLog(presentLog.get());
                 clearPositions(caller, append);
             }, failure -> effects.addLast(new SubmissionEffect.Answered(caller, failure)));
         }

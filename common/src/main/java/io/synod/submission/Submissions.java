@@ -262,6 +262,15 @@ public final class Submissions implements OutputSink {
     }
 
     /**
+     * Returns whether a repeat under an idempotency key may have another trace than the first attempt. The call waits
+     * and throws as {@link #requireStreams} does.
+     */
+    public boolean keysIgnoreTraces() throws ImpossibleException, InterruptedException {
+        requireStreams();
+        return clearance.keysIgnoreTraces();
+    }
+
+    /**
      * Notes that a learner has served a log before an instance, so that no learner is asked whether the positions up to
      * there exist (rule T13). The learner may lag, or belong to a former log. The call does not block.
      */

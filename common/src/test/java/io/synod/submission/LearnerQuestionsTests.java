@@ -137,7 +137,7 @@ class LearnerQuestionsTests {
 
     @Test
     void t12ALearnerThatHangsDelaysTheConfirmationByASecond() {
-        List<SubmissionEffect> asked = after(() -> questions.confirmStreams(() -> results.add("yes"), results::add));
+        List<SubmissionEffect> asked = after(() -> questions.confirmStreams(_ -> results.add("yes"), results::add));
         List<SubmissionEffect> waiting = answer(asked.getLast());
         assertThat(results).isEmpty();
         assertThat(remind(waiting.getFirst())).isEmpty();

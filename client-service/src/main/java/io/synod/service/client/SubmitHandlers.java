@@ -10,6 +10,7 @@ import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.TraceContext;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
@@ -106,10 +107,9 @@ final class SubmitHandlers {
     /** Returns the place as JSON. */
     private String decide(Request request, boolean isAppend, byte[] body, @Nullable Bytes key) {
         try {
-            return switch (PostedWrite.read(request, isAppend, body, key, mapper)) {
-                case PostedWrite.Value value -> submit(value);
-                case PostedWrite.Append append -> submitAppend(append);
-            };
+            PostedWrite write = PostedWrite.read(request, isAppend, body, key, mapper);
+            TraceContext trace = PostedWrite.traceOf(request);
+            return trace == null ? submit(write) : submitTraced(write, trace);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(e.getMessage() + ". Nothing is submitted.");
         } catch (StreamCalls.ImpossibleException e) {
@@ -124,7 +124,32 @@ final class SubmitHandlers {
         }
     }
 
-    private String submit(PostedWrite.Value value)
+    private String submitTraced(PostedWrite write, TraceContext trace)
+            throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
+        PostedWrite traced = write.with(trace, valueBytesMax);
+        if (traced.equals(write) || (write.key() != null && !appends.keysIgnoreTraces())) {
+            return submit(write);
+        }
+        try {
+            return submit(traced);
+        } catch (ProblemException e) {
+            // The leader may have a lower limit, and a key from below protocol level 4 matches only the same bytes.
+            if (e.type() == ProblemType.TOO_LARGE || e.type() == ProblemType.KEY_OF_ANOTHER_VALUE) {
+                return submit(write);
+            }
+            throw e;
+        }
+    }
+
+    private String submit(PostedWrite write)
+            throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
+        return switch (write) {
+            case PostedWrite.Value value -> submitValue(value);
+            case PostedWrite.Append append -> submitAppend(append);
+        };
+    }
+
+    private String submitValue(PostedWrite.Value value)
             throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
         if (value.hasLabels()) {
             appends.requireStreams();

@@ -9,6 +9,7 @@ import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.stream.TraceContext;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.udp.address.PeerAddress;
@@ -193,6 +194,10 @@ final class SubmissionRelay {
         String log = target.getPath().equals(SubmitApi.APPEND.path()) ? request.logInHeader() : null;
         if (log != null) {
             builder.header(Request.LOG_HEADER, log);
+        }
+        TraceContext trace = PostedWrite.traceOf(request);
+        if (trace != null) {
+            trace.headers().forEach(builder::header);
         }
         return key == null ? builder.build() : builder.header(IdempotencyKeyHeader.NAME, key).build();
     }

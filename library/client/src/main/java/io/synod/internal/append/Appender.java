@@ -159,6 +159,11 @@ public final class Appender implements AutoCloseable {
         submissions.requireStreams();
     }
 
+    /** See {@link Submissions#keysIgnoreTraces}. */
+    public boolean keysIgnoreTraces() throws StreamCalls.ImpossibleException, InterruptedException {
+        return submissions.keysIgnoreTraces();
+    }
+
     /** See {@link Submissions#check}. */
     public AppendFindings check(LogId log, AtomicAppend append)
             throws StreamCalls.ImpossibleException, InterruptedException {

@@ -50,7 +50,8 @@ public final class SubmitApi {
                     + " is certain that it will not be, or at the deadline. A learner hands it to the client-service"
                     + " that it is configured with. Under an Idempotency-Key the value is delivered once, at"
                     + " whatever client-service and however often it is submitted, and always answered by the one"
-                    + " place; so a retry after 504 is safe.")
+                    + " place; so a retry after 504 is safe. A value with streams or headers also gets the request's"
+                    + " traceparent and tracestate.")
             .curl("curl -d 'a value' {client}/api/values",
                     "curl -d '{\"seat\":7}' '{client}/api/values?stream=booking-17&header=type:Booked'")
             .parameter(KEY)
@@ -101,7 +102,8 @@ public final class SubmitApi {
             .describedAs("All values and moves of consumers take effect at one place of the log if every condition"
                     + " holds, and otherwise none does. A repeat under an Idempotency-Key of an append that held"
                     + " gets the first place, whatever its conditions say by then; a conflict does not use up the"
-                    + " key. A learner hands the append to its client-service.")
+                    + " key. A learner hands the append to its client-service. The values get the request's"
+                    + " traceparent and tracestate.")
             .curl("curl -H 'Content-Type: application/json' -d '{\"values\":[{\"value\":\"cancelled\","
                     + "\"streams\":[\"booking-17\",\"show-3\"],\"headers\":{\"type\":\"Cancelled\"}}],"
                     + "\"if\":[{\"stream\":\"booking-17\",\"unchangedSince\":\"52:0\"}]}' {client}/api/appends")

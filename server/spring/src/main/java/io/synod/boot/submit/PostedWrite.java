@@ -1,12 +1,14 @@
 package io.synod.boot.submit;
 
 import io.synod.node.access.Rights;
+import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.TraceContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,22 @@ public sealed interface PostedWrite {
         } catch (JacksonException e) {
             throw ProblemException.badRequest("The body is no JSON: " + e.getOriginalMessage());
         }
+    }
+
+    /** Returns the trace in a request's own headers; null if it has none, or a malformed one. */
+    static @Nullable TraceContext traceOf(Request request) {
+        Exchange exchange = request.exchange();
+        String parent = exchange.requestHeader(TraceContext.PARENT);
+        return parent == null || exchange.requestHeaders(TraceContext.PARENT).size() > 1 ? null
+                : TraceContext.of(parent, String.join(",", exchange.requestHeaders(TraceContext.STATE)));
+    }
+
+    /** Returns this write with a trace on each value that can take it, within so many bytes for the whole write. */
+    default PostedWrite with(TraceContext trace, int bytesMax) {
+        return switch (this) {
+            case Value value -> new Value(trace.addTo(value.bytes, bytesMax), value.hasLabels, value.key);
+            case Append append -> new Append(trace.addTo(append.append, bytesMax), append.log, append.key);
+        };
     }
 
     private static Value value(Request request, byte[] body, @Nullable Bytes key) {
