@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,27 +35,29 @@ public final class Append<T> {
     final List<Condition> conditions;
     final List<Move> moves;
     final @Nullable String key;
+    final @Nullable Tracing tracing;
 
     /** The streams that each value belongs to, also a value that is added later. */
     private final List<String> streamsOfAll;
 
     private Append(List<Value<T>> values, List<Condition> conditions, List<Move> moves, @Nullable String key,
-            List<String> streamsOfAll) {
+            List<String> streamsOfAll, @Nullable Tracing tracing) {
         this.values = values;
         this.conditions = conditions;
         this.moves = moves;
         this.key = key;
         this.streamsOfAll = streamsOfAll;
+        this.tracing = tracing;
     }
 
     /** Begins an append with one value. */
     public static <T> Append<T> of(T value) {
-        return new Append<>(List.of(new Value<>(value, Labels.NONE)), List.of(), List.of(), null, List.of());
+        return new Append<>(List.of(new Value<>(value, Labels.NONE)), List.of(), List.of(), null, List.of(), null);
     }
 
     /** Begins an append without a value. */
     public static <T> Append<T> empty() {
-        return new Append<>(List.of(), List.of(), List.of(), null, List.of());
+        return new Append<>(List.of(), List.of(), List.of(), null, List.of(), null);
     }
 
     private static <E> List<E> plus(List<E> list, E element) {
@@ -73,7 +76,7 @@ public final class Append<T> {
     /** Adds a value. An append can have at most 1,000 values. */
     public Append<T> and(T value) {
         Value<T> added = new Value<>(value, Labels.NONE).in(streamsOfAll);
-        return new Append<>(plus(values, added), conditions, moves, key, streamsOfAll);
+        return new Append<>(plus(values, added), conditions, moves, key, streamsOfAll, tracing);
     }
 
     /**
@@ -85,7 +88,7 @@ public final class Append<T> {
     public Append<T> allTo(String... streams) {
         List<String> names = List.of(streams);
         return new Append<>(values.stream().map(value -> value.in(names)).toList(), conditions, moves, key,
-                joined(streamsOfAll, names));
+                joined(streamsOfAll, names), tracing);
     }
 
     /**
@@ -104,7 +107,7 @@ public final class Append<T> {
     Append<T> otherwiseTo(List<String> streams) {
         return new Append<>(
                 values.stream().map(value -> value.labels.streams().isEmpty() ? value.in(streams) : value).toList(),
-                conditions, moves, key, streamsOfAll);
+                conditions, moves, key, streamsOfAll, tracing);
     }
 
     /**
@@ -128,7 +131,7 @@ public final class Append<T> {
 
     private Append<T> withLabels(Labels labels) {
         return new Append<>(plus(values.subList(0, values.size() - 1), new Value<>(last().value, labels)), conditions,
-                moves, key, streamsOfAll);
+                moves, key, streamsOfAll, tracing);
     }
 
     /**
@@ -165,7 +168,7 @@ public final class Append<T> {
      * beyond the end of the log.
      */
     public Append<T> ifUnchanged(String stream, Position since) {
-        return new Append<>(values, plus(conditions, new Condition(stream, since)), moves, key, streamsOfAll);
+        return new Append<>(values, plus(conditions, new Condition(stream, since)), moves, key, streamsOfAll, tracing);
     }
 
     /**
@@ -183,7 +186,8 @@ public final class Append<T> {
 
     /** Adds a move by the owner of an epoch; 0 for a consumer that nobody owns. */
     Append<T> moving(String consumer, @Nullable Position from, @Nullable Position to, long epoch) {
-        return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to, epoch)), key, streamsOfAll);
+        return new Append<>(values, conditions, plus(moves, new Move(consumer, from, to, epoch)), key, streamsOfAll,
+                tracing);
     }
 
     /**
@@ -191,6 +195,15 @@ public final class Append<T> {
      * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold.
      */
     public Append<T> withKey(String idempotencyKey) {
-        return new Append<>(values, conditions, moves, idempotencyKey, streamsOfAll);
+        return new Append<>(values, conditions, moves, idempotencyKey, streamsOfAll, tracing);
+    }
+
+    /** Traces this append by the given tracing, in place of that of {@link Synod#traceWith}. */
+    public Append<T> tracedBy(Tracing own) {
+        return new Append<>(values, conditions, moves, key, streamsOfAll, Objects.requireNonNull(own));
+    }
+
+    boolean isLoneValue() {
+        return values.size() == 1 && conditions.isEmpty() && moves.isEmpty();
     }
 }

@@ -14,6 +14,7 @@ import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
@@ -21,6 +22,7 @@ import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
+import io.synod.protocol.stream.TraceContext;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
@@ -47,12 +49,14 @@ public final class Log<T> {
     private final Learners learners;
     private final Update.Shared updates;
     private final OpenClaims claims;
+    private final TracedCalls traced;
     private final Codec<T> codec;
     private final boolean hasErased;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
     Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, OpenClaims claims,
-            Codec<T> codec, boolean hasErased) {
+            TracedCalls traced, Codec<T> codec, boolean hasErased) {
+        this.traced = traced;
         this.claims = claims;
         this.hasErased = hasErased;
         this.appender = appender;
@@ -138,13 +142,21 @@ public final class Log<T> {
         String key = append.key == null ? null : checked(append.key);
         List<AtomicAppend.Value> values =
                 mapped(append.values, one -> new AtomicAppend.Value(one.labels(), encoded(one.value())));
+        Tracing.Span span = traced.start(append);
+        return span == null ? submit(append, values, key, null)
+                : TracedCalls.within(span, trace -> submit(append, values, key, trace));
+    }
+
+    private CompletableFuture<Position> submit(Append<? extends T> append, List<AtomicAppend.Value> values,
+            @Nullable String key, @Nullable TraceContext offered) {
         CompletableFuture<Position> position = new CompletableFuture<>();
         try {
-            if (values.size() == 1 && append.conditions.isEmpty() && append.moves.isEmpty()) {
+            TraceContext trace = offered == null || key == null || appender.keysIgnoreTraces() ? offered : null;
+            if (append.isLoneValue()) {
                 // A single value without conditions or moves cannot conflict, so it is batched like a plain value.
                 Bytes labeled = values.getFirst().labels().attachTo(values.getFirst().bytes());
                 appender.requireStreams();
-                return submit(labeled, key);
+                return submit(trace == null ? labeled : trace.addTo(labeled, ProtocolLimits.VALUE_BYTES_USUAL), key);
             }
             AtomicAppend atomic = AtomicAppend.of(key != null, values,
                     mapped(append.moves,
@@ -152,8 +164,8 @@ public final class Log<T> {
                                     move.epoch())),
                     mapped(append.conditions,
                             condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since()))));
-            appender.append(atomic, key == null ? null : Bytes.ofUtf8(key), logOf(append),
-                    outcome -> complete(position, outcome));
+            appender.append(trace == null ? atomic : trace.addTo(atomic, ProtocolLimits.VALUE_BYTES_USUAL),
+                    key == null ? null : Bytes.ofUtf8(key), logOf(append), outcome -> complete(position, outcome));
         } catch (StreamCalls.ImpossibleException e) {
             complete(position, e.outcome());
         } catch (InterruptedException e) {
@@ -295,7 +307,7 @@ public final class Log<T> {
      * erasures never meets an entry without a value.
      */
     public Log<T> withErased() {
-        return new Log<>(appender, readIndexes, learners, updates, claims, codec, true);
+        return new Log<>(appender, readIndexes, learners, updates, claims, traced, codec, true);
     }
 
     /** Returns the codec of this log's values. */
@@ -305,7 +317,7 @@ public final class Log<T> {
 
     /** Returns the same log with another codec. */
     public <U> Log<U> withCodec(Codec<U> other) {
-        return new Log<>(appender, readIndexes, learners, updates, claims, other, hasErased);
+        return new Log<>(appender, readIndexes, learners, updates, claims, traced, other, hasErased);
     }
 
     boolean hasErased() {
@@ -420,6 +432,10 @@ public final class Log<T> {
             Thread.currentThread().interrupt();
             throw new SynodException("interrupted while asking for the consumer '" + consumer + "'", e);
         }
+    }
+
+    TracedCalls traced() {
+        return traced;
     }
 
     Update.Shared updates() {

@@ -170,7 +170,7 @@ public final class LogConsumer<T> implements AutoCloseable {
                     }
                 }
                 running = claim;
-                loss = new ConsumerRun<>(claim, step).toTheEnd();
+                loss = new ConsumerRun<>(claim, entry -> log.traced().handle(name, entry, step)).toTheEnd();
             }
             former = next;
             if (loss != null) {

@@ -49,6 +49,7 @@ public final class Synod implements AutoCloseable {
     private final Learners learners;
     private final Update.Shared updates = new Update.Shared();
     private final OpenClaims claims = new OpenClaims();
+    private final TracedCalls traced = new TracedCalls();
     private final Callbacks callbacks = new Callbacks();
     private final CallbackWatch callbackWatch = new CallbackWatch(callbacks);
     private final @Nullable Member member;
@@ -146,7 +147,12 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log(), learners, updates, claims, codec, false);
+        return new Log<>(node.appender(), node.log(), learners, updates, claims, traced, codec, false);
+    }
+
+    /** Traces the appends and consumers of all logs of this connection from now on, in place of a former tracing. */
+    public void traceWith(Tracing tracing) {
+        traced.set(Objects.requireNonNull(tracing));
     }
 
     private synchronized OwnNode values() {

@@ -4,6 +4,7 @@ import io.synod.Append;
 import io.synod.Log;
 import io.synod.Position;
 import io.synod.Synod;
+import io.synod.Tracing;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,8 +30,8 @@ import org.springframework.util.MimeType;
  * with a cluster that does not support streams.
  *
  * <p>If the application asks for streams or headers, the adapter also copies the tracing headers {@code traceparent}
- * and {@code tracestate} to the value. It does not copy them if the message has an idempotency key. A retry usually has
- * different tracing headers, and the log would refuse the retry as a different value under the same key.
+ * and {@code tracestate} to the value. Under an idempotency key that needs protocol level 4, and a stream or another
+ * header. Below that level, the log would refuse a retry with other tracing headers as a different value.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
@@ -106,7 +107,14 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
         for (Map.Entry<String, String> header : headers.entrySet()) {
             append = append.header(header.getKey(), header.getValue());
         }
-        return log.append(key == null ? append : append.withKey(key.toString()));
+        return log.append(key == null ? append : inTraceOf(message, append.withKey(key.toString())));
+    }
+
+    /** Only offers the message's trace, because the library knows whether a retry may have another one. */
+    private Append<T> inTraceOf(Message<?> message, Append<T> append) {
+        Map<String, String> headers = headersOf(message, true);
+        return headers.containsKey("traceparent") ? append.tracedBy(names -> new Tracing.Span(headers, failure -> {}))
+                : append;
     }
 
     private List<String> streamsOf(Message<?> message) {

@@ -2,8 +2,11 @@ package io.synod.spring;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.observation.ObservationRegistry;
 import io.synod.Synod;
+import io.synod.spring.observation.ObservedTracing;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -15,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Configures the application's connection to the cluster, with a health indicator and metrics. */
+/** Configures the application's connection to the cluster, with a health indicator, metrics and tracing. */
 @AutoConfiguration
 @EnableConfigurationProperties({SynodProperties.class, ConnectionProperties.class, SynodEmbeddedProperties.class})
 public class SynodAutoConfiguration {
@@ -31,6 +34,14 @@ public class SynodAutoConfiguration {
             return settings.connect(given);
         }
         return embedded.isSet() ? settings.embed(embedded, bundles.getIfAvailable()) : settings.connect();
+    }
+
+    /** The registry may need the meters of a connection, so the two are joined only after both exist. */
+    @Bean
+    SmartInitializingSingleton synodTracing(ObjectProvider<Synod> connections,
+            ObjectProvider<ObservationRegistry> registries) {
+        return () -> registries
+                .ifUnique(registry -> connections.forEach(synod -> synod.traceWith(new ObservedTracing(registry))));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -187,6 +187,7 @@ class StreamAdaptersTests {
         send("a", Map.of(LogMessageHandler.KEY, "k", "traceparent", TRACE));
         send("a", Map.of(LogMessageHandler.KEY, "k", "traceparent", TRACE.replace("b7ad", "0000")));
 
+        assertThat(all().getFirst().headers()).containsEntry("traceparent", TRACE);
         assertThat(log.stream("orders").read().values()).containsExactly("a");
     }
 
