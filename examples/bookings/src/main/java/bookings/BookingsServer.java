@@ -3,6 +3,8 @@ package bookings;
 import io.synod.Log;
 import io.synod.Synod;
 import io.synod.spring.JacksonCodec;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -11,7 +13,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A box office whose only state is the events in the log. */
+/** A box office that keeps its events in the log, and projects them into a table. */
 @SpringBootApplication(proxyBeanMethods = false)
 public class BookingsServer {
 
@@ -27,23 +29,30 @@ public class BookingsServer {
             if (!environment.containsProperty("synod.url") && !environment.containsProperty("synod.cluster-file")) {
                 environment.getPropertySources().addLast(
                         new MapPropertySource("embedded", Map.of("synod.embedded.directory", "bookings-data")));
+            } else if (!environment.containsProperty("spring.datasource.url")) {
+                // Each process then has its own table in memory, and each table needs its own consumer.
+                environment.getPropertySources().addLast(new MapPropertySource("own-table",
+                        Map.of("bookings.consumer", "sales-" + hostName() + "-${server.port:8080}")));
             }
         });
         return application;
     }
 
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return System.getenv().getOrDefault("HOSTNAME", "localhost");
+        }
+    }
+
     @Bean
     Log<Event> events(Synod synod, JsonMapper mapper) {
-        return synod.log(JacksonCodec.of(mapper, Event.class));
+        return synod.log(JacksonCodec.events(mapper, Event.class));
     }
 
     @Bean
     BoxOffice boxOffice(Log<Event> events) {
         return new BoxOffice(events);
-    }
-
-    @Bean
-    Takings takings(Log<Event> events) {
-        return Takings.start(events);
     }
 }

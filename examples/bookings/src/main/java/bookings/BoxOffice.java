@@ -5,6 +5,7 @@ import bookings.Event.Cancelled;
 import io.synod.Append;
 import io.synod.History;
 import io.synod.Log;
+import io.synod.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -43,16 +44,17 @@ final class BoxOffice {
      * Books all the seats or none. A seat that the guest has already stays as it is.
      *
      * @param cents the price of one seat
+     * @return where the events were written; empty if there was nothing to write
      * @throws TakenException if another guest has one of them
      */
-    void book(String show, SortedSet<Integer> seats, String guest, long cents) {
+    Optional<Position> book(String show, SortedSet<Integer> seats, String guest, long cents) {
         if (seats.isEmpty() || seats.size() > SEATS_MAX || seats.first() < 1 || cents < 0) {
             throw new IllegalArgumentException(
                     "a booking has 1 to " + SEATS_MAX + " seats, which count from 1, and a price from 0");
         }
         String ofGuest = Streams.guest(guest);
         String[] streams = seats.stream().map(seat -> Streams.seat(show, seat)).toArray(String[]::new);
-        log.streamNamed(streams).update(history -> {
+        return log.streamNamed(streams).update(history -> {
             Append<Event> append = Append.empty();
             for (int seat : seats) {
                 if (bookingOf(history, seat, guest).isEmpty()) {
@@ -66,11 +68,12 @@ final class BoxOffice {
     /**
      * Gives a seat back. A seat that is free stays so.
      *
+     * @return where the event was written; empty if there was nothing to write
      * @throws TakenException if another guest has it
      */
-    void cancel(String show, int seat, String guest) {
+    Optional<Position> cancel(String show, int seat, String guest) {
         String stream = Streams.seat(show, seat);
-        log.streamNamed(stream).update(history -> bookingOf(history, seat, guest)
+        return log.streamNamed(stream).update(history -> bookingOf(history, seat, guest)
                 .map(booking -> Append.<Event>of(new Cancelled(show, seat, guest, booking.cents()))
                         .to(stream, Streams.guest(guest)))
                 .orElseGet(Append::empty));

@@ -1,12 +1,9 @@
 package bookings;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
-/** What this service writes to the log. */
+/** What this service writes to the log. Only the REST API needs the annotation, to name the types in its answers. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
-@JsonSubTypes({@JsonSubTypes.Type(Event.Booked.class), @JsonSubTypes.Type(Event.Cancelled.class),
-        @JsonSubTypes.Type(Event.Counted.class)})
 sealed interface Event {
 
     /** A guest has got a seat. It belongs to the streams {@code seat/SHOW/SEAT} and {@code guest/GUEST}. */
@@ -15,6 +12,6 @@ sealed interface Event {
     /** A guest has given a seat back, and gets the price. It belongs to the same streams as the booking. */
     record Cancelled(String show, int seat, String guest, long cents) implements Event {}
 
-    /** The takings of a show, after one more booking or cancellation. It belongs to the stream {@code takings/SHOW}. */
+    /** The takings of a show. Only a log of version 0.4.0 or before has them, in the stream {@code takings/SHOW}. */
     record Counted(int sold, int cancelled, long cents) implements Event {}
 }

@@ -13,15 +13,15 @@ final class Streams {
     private Streams() {}
 
     static String seat(String show, int seat) {
-        return "seat/" + checked("show", show) + "/" + seat;
+        return "seat/" + show(show) + "/" + seat;
     }
 
     static String guest(String guest) {
         return "guest/" + checked("guest", guest);
     }
 
-    static String takings(String show) {
-        return "takings/" + checked("show", show);
+    static String show(String show) {
+        return checked("show", show);
     }
 
     private static String checked(String what, String part) {

@@ -3,98 +3,50 @@ package bookings;
 import bookings.Event.Booked;
 import bookings.Event.Cancelled;
 import bookings.Event.Counted;
-import io.synod.Append;
-import io.synod.ConflictException;
-import io.synod.Log;
-import io.synod.LogConsumer;
-import io.synod.StreamEntry;
-import java.time.Duration;
+import io.synod.spring.listener.SynodListener;
+import io.synod.spring.listener.SynodReset;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Component;
 
 /**
- * A projection: the takings of each show, as the last value of a stream. Each new sum is appended together with the
- * move of a consumer, so every event counts exactly once, however many processes run the projection and whenever they
- * crash. Thread-safe.
+ * A projection: the table {@code sales} has one row for each event of a seat. The starter stores its progress in the
+ * same transaction as the rows, so each event counts once, however many processes run and whenever they crash.
  */
-final class Takings implements AutoCloseable {
+@Component
+class Takings {
 
-    static final String CONSUMER = "takings";
+    static final String CONSUMER = "${bookings.consumer:sales}";
 
-    private static final Logger logger = LoggerFactory.getLogger(Takings.class);
-    private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final Duration STOP_WAIT = Duration.ofSeconds(20);
+    private final JdbcTemplate jdbc;
 
-    private final Log<Event> log;
-    private final LogConsumer<Event> consumer;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = Thread.ofPlatform().name(CONSUMER).daemon().unstarted(this::run);
-
-    private Takings(Log<Event> log) {
-        this.log = log;
-        this.consumer = log.consumer(CONSUMER).streams(Streams.ALL_SEATS);
+    Takings(JdbcTemplate jdbc) {
+        this.jdbc = jdbc;
     }
 
-    /** Runs the projection on a thread of its own, until it is closed. */
-    static Takings start(Log<Event> log) {
-        Takings takings = new Takings(log);
-        takings.thread.start();
-        return takings;
+    @SynodListener(consumer = CONSUMER, streams = Streams.ALL_SEATS, lease = "${bookings.lease:10s}")
+    void on(List<Event> events) {
+        jdbc.batchUpdate("insert into sales (show, seat, sold, cents) values (?, ?, ?, ?)",
+                events.stream().map(Takings::rowOf).toList());
     }
 
-    /** Returns the takings of a show as far as they are counted, which is a moment behind the bookings. */
-    Counted of(String show) {
-        List<StreamEntry<Event>> last = log.stream(Streams.takings(show)).readLast(1);
-        return last.isEmpty() ? new Counted(0, 0, 0) : (Counted) last.getFirst().value();
+    @SynodReset
+    void clear() {
+        jdbc.update("delete from sales");
     }
 
-    private void run() {
-        try {
-            do {
-                try {
-                    consumer.process(entry -> count(entry.value()));
-                } catch (ConflictException e) {
-                    logger.debug("Another process counts the takings: {}", e.getMessage());
-                } catch (RuntimeException e) {
-                    logger.warn("The takings are not counted for now", e);
-                }
-            } while (!closed.await(RETRY.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private Append<Event> count(Event event) {
+    private static Object[] rowOf(Event event) {
         return switch (event) {
-            case Booked booked -> add(booked.show(), 1, 0, booked.cents());
-            case Cancelled cancelled -> add(cancelled.show(), -1, 1, -cancelled.cents());
+            case Booked booked -> new Object[] {booked.show(), booked.seat(), 1, booked.cents()};
+            case Cancelled cancelled -> new Object[] {cancelled.show(), cancelled.seat(), -1, -cancelled.cents()};
             case Counted counted -> throw new IllegalStateException(counted + " is in the stream of a seat");
         };
     }
 
-    /**
-     * This needs no condition: whoever appends another sum meanwhile has moved the consumer, and then this append is
-     * refused.
-     */
-    private Append<Event> add(String show, int sold, int cancelled, long cents) {
-        Counted before = of(show);
-        Counted after = new Counted(before.sold() + sold, before.cancelled() + cancelled, before.cents() + cents);
-        return Append.<Event>of(after).to(Streams.takings(show));
-    }
-
-    @Override
-    public void close() {
-        closed.countDown();
-        consumer.close();
-        try {
-            if (!thread.join(STOP_WAIT)) {
-                logger.warn("The projection still waits for the cluster");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Returns the takings of a show as far as they are in the table, which is a moment behind the bookings. */
+    Counted of(String show) {
+        return jdbc.queryForObject(
+                "select sum(sold), count(*) filter (where sold < 0), sum(cents) from sales where show = ?",
+                (row, number) -> new Counted(row.getInt(1), row.getInt(2), row.getLong(3)), Streams.show(show));
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.web.context.WebApplicationContext;
 
 /** The calls of the README, at the application with its own properties. */
@@ -32,7 +33,11 @@ class BookingsServerTests {
         try (ConfigurableApplicationContext context = start()) {
             MockMvcTester http = MockMvcTester.from((WebApplicationContext) context);
             assertThat(http.put().uri("/shows/tosca/seats/7,8?guest=ann&cents=4500")).hasStatus(HttpStatus.NO_CONTENT);
-            assertThat(http.delete().uri("/shows/tosca/seats/7?guest=ann")).hasStatus(HttpStatus.NO_CONTENT);
+            MvcTestResult cancelled = http.delete().uri("/shows/tosca/seats/7?guest=ann").exchange();
+            assertThat(cancelled).hasStatus(HttpStatus.NO_CONTENT);
+            assertThat(http.get().uri("/shows/tosca/takings?after=" + cancelled.getResponse().getHeader("Written-At")))
+                    .bodyJson().extractingPath("$.cancelled").isEqualTo(1);
+            assertThat(http.get().uri("/shows/tosca/takings?after=soon")).hasStatus(HttpStatus.BAD_REQUEST);
         }
         try (ConfigurableApplicationContext context = start()) {
             MockMvcTester http = MockMvcTester.from((WebApplicationContext) context);

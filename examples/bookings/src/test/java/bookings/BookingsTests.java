@@ -8,6 +8,7 @@ import bookings.BoxOffice.TakenException;
 import bookings.Event.Booked;
 import bookings.Event.Cancelled;
 import bookings.Event.Counted;
+import io.synod.Codec;
 import io.synod.Log;
 import io.synod.Synod;
 import io.synod.SynodException;
@@ -16,6 +17,7 @@ import io.synod.testing.SynodTest;
 import io.synod.testing.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +35,7 @@ class BookingsTests {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     private static Log<Event> events(Synod synod) {
-        return synod.log(JacksonCodec.of(JsonMapper.shared(), Event.class));
+        return synod.log(JacksonCodec.events(JsonMapper.shared(), Event.class));
     }
 
     private static SortedSet<Integer> seats(Integer... seats) {
@@ -61,24 +63,20 @@ class BookingsTests {
     }
 
     @Test
-    void eachSeatIsSoldOnceAndCountedOnceWhileGuestsCompeteAndTheLeaderDies(TestCluster cluster) {
+    void eachSeatIsSoldOnceWhileGuestsCompeteAndTheLeaderDies(TestCluster cluster) {
         List<Log<Event>> processes = List.of(events(cluster.synod()), events(cluster.connect()));
         Log<Event> log = processes.getFirst();
-        try (Takings one = Takings.start(log); Takings other = Takings.start(processes.getLast())) {
-            List<CompletableFuture<Void>> guests = IntStream.range(0, GUESTS).mapToObj(guest -> CompletableFuture
-                    .runAsync(() -> bookAll(new BoxOffice(processes.get(guest % 2)), "g" + guest),
-                            Thread::startVirtualThread))
-                    .toList();
-            await().pollInterval(Duration.ofMillis(5)).atMost(SOON).until(() -> one.of("tosca").sold() > 0);
-            cluster.kill(cluster.leader());
-            guests.forEach(CompletableFuture::join);
-            await().atMost(SOON).until(() -> other.of("tosca").sold() >= SEATS);
-        }
+        List<CompletableFuture<Void>> guests = IntStream.range(0, GUESTS).mapToObj(guest -> CompletableFuture
+                .runAsync(() -> bookAll(new BoxOffice(processes.get(guest % 2)), "g" + guest),
+                        Thread::startVirtualThread))
+                .toList();
+        await().pollInterval(Duration.ofMillis(5)).atMost(SOON)
+                .until(() -> !log.stream(Streams.seat("tosca", 1)).readLast(1).isEmpty());
+        cluster.kill(cluster.leader());
+        guests.forEach(CompletableFuture::join);
 
         assertThat(log.stream(Streams.ALL_SEATS).read().values()).map(event -> ((Booked) event).seat())
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, SEATS).boxed().toList());
-        assertThat(log.stream(Streams.takings("tosca")).read().values()).containsExactlyElementsOf(
-                IntStream.rangeClosed(1, SEATS).mapToObj(sold -> new Counted(sold, 0, 50L * sold)).toList());
     }
 
     private static void bookAll(BoxOffice office, String guest) {
@@ -96,19 +94,15 @@ class BookingsTests {
     }
 
     @Test
-    void theProjectionGoesOnWhereItWasStopped(Synod synod) {
-        BoxOffice office = new BoxOffice(events(synod));
-        office.book("tosca", seats(1, 2), "ann", 50);
-        try (Takings takings = Takings.start(events(synod))) {
-            await().atMost(SOON).until(() -> takings.of("tosca").equals(new Counted(2, 0, 100)));
-        }
-        office.cancel("tosca", 1, "ann");
-        office.book("aida", seats(1), "ann", 70);
-
-        try (Takings takings = Takings.start(events(synod))) {
-            await().atMost(SOON).until(() -> takings.of("aida").sold() > 0);
-            assertThat(takings.of("tosca")).isEqualTo(new Counted(1, 1, 50));
-            assertThat(takings.of("aida")).isEqualTo(new Counted(1, 0, 70));
-        }
+    void whatVersion040HasStoredIsReadAndWrittenAlike() {
+        Codec<Event> codec = JacksonCodec.events(JsonMapper.shared(), Event.class);
+        Map.of("{'type':'Booked','show':'s','seat':7,'guest':'g','cents':45}", new Booked("s", 7, "g", 45),
+                "{'type':'Cancelled','show':'s','seat':7,'guest':'g','cents':45}", new Cancelled("s", 7, "g", 45),
+                "{'type':'Counted','sold':1,'cancelled':2,'cents':45}", new Counted(1, 2, 45))
+                .forEach((json, event) -> {
+                    byte[] stored = Codec.TEXT.encode(json.replace('\'', '"'));
+                    assertThat(codec.decode(stored)).isEqualTo(event);
+                    assertThat(codec.encode(event)).isEqualTo(stored);
+                });
     }
 }

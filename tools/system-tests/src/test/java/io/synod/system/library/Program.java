@@ -3,6 +3,7 @@ package io.synod.system.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.system.support.Await;
+import io.synod.system.support.Commands;
 import io.synod.system.support.Requirement;
 import io.synod.system.support.Synod;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class Program implements AutoCloseable {
                 .map(line -> line.substring(beginning.length())).findFirst();
     }
 
-    private String printed() {
+    String printed() {
         try {
             return new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -77,6 +78,10 @@ public final class Program implements AutoCloseable {
         assertThat(process.waitFor(SOON)).as("the program ends by itself: %s", printed()).isTrue();
         assertThat(process.exitValue()).as("%s", printed()).isEqualTo(status);
         return printed();
+    }
+
+    void signal(String name) {
+        assertThat(Commands.run(SOON, List.of("kill", "-" + name, String.valueOf(process.pid()))).exit()).isZero();
     }
 
     /** Kills the program, if it still runs. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
-import io.synod.system.support.FreePorts;
 import io.synod.system.support.Manual;
+import io.synod.system.support.Postgres;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Requirement;
 import io.synod.system.support.Synod;
@@ -13,19 +13,14 @@ import io.synod.system.support.Tags;
 import io.synod.system.support.http.Certificates;
 import io.synod.system.support.http.Guarded;
 import java.io.BufferedWriter;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,26 +98,16 @@ class ExportImportIT {
 
     @Test
     void theManualMovesATableOfPostgresqlIntoAClusterWithTokensAndTls() throws Exception {
-        Path programs = postgresql();
-        Requirement.POSTGRESQL.orSkip(ExportImportIT.class, Files.isExecutable(programs.resolve("initdb")));
         Requirement.OPENSSL.orSkip(ExportImportIT.class, Commands.exists("openssl"));
         Certificates certificates = Certificates.make(directory);
         Guarded guarded = Guarded.make(directory, certificates.trust());
         Map<String, String> environment = new HashMap<>(guarded.environment());
         environment.putAll(certificates.environment());
         environment.put("SERVER_ADDRESS", "127.0.0.1");
-        String port = String.valueOf(FreePorts.ofMember());
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
-        Path database = Files.createDirectory(directory.resolve("postgresql"));
-        Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rwxrwxrwx"));
-        asServer(database, programs.resolve("initdb"), "-A", "trust", "-U", "synod", "-E", "UTF8", "--no-locale",
-                "--no-sync", "-D", "data");
-        asServer(database, programs.resolve("pg_ctl"), "-D", "data", "-l", "log", "-w", "-o",
-                "-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories=''", "start");
-        try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--replicas", "1")) {
-            environment.putAll(Map.of("PGHOST", "127.0.0.1", "PGPORT", port, "PGUSER", "synod", "PGDATABASE",
-                    "postgres", "PATH", programs + ":" + System.getenv("PATH"), "SYNOD_TOKEN_FILE",
-                    guarded.tokenFile("reader").toString()));
+        try (Postgres postgres = new Postgres(ExportImportIT.class, directory);
+                ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--replicas", "1")) {
+            environment.putAll(postgres.environment());
+            environment.put("SYNOD_TOKEN_FILE", guarded.tokenFile("reader").toString());
             Path script = Files.writeString(directory.resolve("page.sh"),
                     String.join("", Manual.blocks(PAGE, "An events table of PostgreSQL"))
                             .replace("./synod", "'" + Synod.root().resolve("synod") + "'"));
@@ -134,27 +119,6 @@ class ExportImportIT {
             assertThat(Files.readString(Synod.root().resolve("docs").resolve(PAGE)))
                     .contains("```json\n" + String.join("\n", printed) + "\n```");
             assertThat(cluster.synod().run("export").requireOk().out()).hasLineCount(3);
-        } finally {
-            asServer(database, programs.resolve("pg_ctl"), "-D", "data", "-m", "immediate", "stop");
         }
-    }
-
-    /** Returns the folder of the server's programs, which Debian keeps off the path. */
-    private static Path postgresql() {
-        File[] versions = Objects.requireNonNullElse(new File("/usr/lib/postgresql").listFiles(), new File[0]);
-        return Stream.concat(Stream.of(versions).map(version -> version.toPath().resolve("bin")),
-                Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1)).map(Path::of))
-                .filter(folder -> Files.isExecutable(folder.resolve("initdb"))).findFirst()
-                .orElse(Path.of("/usr/lib/postgresql"));
-    }
-
-    /** PostgreSQL refuses to run as root. */
-    private static void asServer(Path folder, Path program, String... arguments) {
-        List<String> command = new ArrayList<>(
-                "root".equals(System.getProperty("user.name")) ? List.of("runuser", "-u", "nobody", "--") : List.of());
-        command.add(program.toString());
-        command.addAll(List.of(arguments));
-        Commands.Ended ended = Commands.run(folder, Duration.ofMinutes(1), command);
-        assertThat(ended.exit()).as(ended.output()).isZero();
     }
 }
