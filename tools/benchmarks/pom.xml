@@ -55,7 +55,7 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- For the benchmark "events". It is optional, so that no other module inherits it. -->
+    <!-- For the benchmarks "events" and "projection". It is optional, so that no other module inherits it. -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>

@@ -11,6 +11,7 @@ import io.synod.benchmarks.cost.ScrapeCostBenchmark;
 import io.synod.benchmarks.cost.SealCostBenchmark;
 import io.synod.benchmarks.cost.SealsBenchmark;
 import io.synod.benchmarks.events.EventsBenchmark;
+import io.synod.benchmarks.events.ProjectionBenchmark;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Span;
 import io.synod.benchmarks.reading.ConnectionsBenchmark;
@@ -46,7 +47,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 + "Ctrl-C ends it with the result so far.",
         subcommands = {
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
-                LatencyBenchmark.class, OptionsBenchmark.class, EventsBenchmark.class,
+                LatencyBenchmark.class, OptionsBenchmark.class, EventsBenchmark.class, ProjectionBenchmark.class,
                 ConnectionsBenchmark.class, LibraryBenchmark.class, TransportsBenchmark.class,
                 EmbeddedBenchmark.class, SnapshotsBenchmark.class,
                 StreamsBenchmark.class, ErasureBenchmark.class,

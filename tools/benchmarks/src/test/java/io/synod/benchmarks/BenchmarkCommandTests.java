@@ -29,6 +29,7 @@ class BenchmarkCommandTests {
             events --seconds 0                        | --seconds
             events --transport tcp                    | tcp
             events --memory                           | PostgreSQL is durable
+            projection --events 0                     | --events
             networks --on moon                        | moon
             connections --seconds 0                   | --seconds
             library 0                                 | TURNS

@@ -65,6 +65,11 @@ final class PostgresServers implements AutoCloseable {
 
     /** Starts the three servers, and returns the line in which PostgreSQL names its version. */
     String start() throws IOException, InterruptedException {
+        return start(STANDBYS);
+    }
+
+    /** Does the same with so many standbys. Without any, a commit waits only for the primary's disk. */
+    String start(int standbys) throws IOException, InterruptedException {
         Files.createDirectory(directory,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Path passwordFile = Files.writeString(directory.resolve("password"), password);
@@ -74,12 +79,12 @@ final class PostgresServers implements AutoCloseable {
         // The locale C compares names by their bytes, which is quickest.
         launch("initdb", "-D", primary(), "-U", "postgres", "-A", "scram-sha-256", "--pwfile", passwordFile,
                 "--locale=C", "-E", "UTF8").await(Span.NONE);
-        serve(primary(), port).awaitText("ready to accept connections");
-        for (int id = 1; id <= STANDBYS; id++) {
+        serve(primary(), port, standbys > 0).awaitText("ready to accept connections");
+        for (int id = 1; id <= standbys; id++) {
             Path standby = directory.resolve("standby-" + id);
             launch("pg_basebackup", "-h", "127.0.0.1", "-p", port, "-U", "postgres", "-D", standby, "-R", "-c", "fast",
                     "--create-slot", "--slot", "standby" + id).await(Span.NONE);
-            serve(standby, port + id).awaitText("started streaming");
+            serve(standby, port + id, true).awaitText("started streaming");
         }
         return launch("postgres", "--version").await(Span.NONE).strip();
     }
@@ -94,11 +99,11 @@ final class PostgresServers implements AutoCloseable {
         }
     }
 
-    private Child serve(Path data, int ownPort) throws IOException {
+    private Child serve(Path data, int ownPort, boolean hasStandbys) throws IOException {
         started.add(data);
         return launch("postgres", "-D", data, "-p", ownPort, "-c", "listen_addresses=127.0.0.1",
                 "-c", "unix_socket_directories=", "-c", "logging_collector=off", "-c", "wal_receiver_status_interval=1",
-                "-c", "synchronous_standby_names=ANY 1 (*)");
+                "-c", "synchronous_standby_names=" + (hasStandbys ? "ANY 1 (*)" : ""));
     }
 
     private Child launch(String program, Object... arguments) throws IOException {
