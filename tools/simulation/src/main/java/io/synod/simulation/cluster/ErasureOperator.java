@@ -8,6 +8,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.message.Submit;
 import io.synod.role.Output;
@@ -33,6 +34,8 @@ final class ErasureOperator implements ClusterListener {
     private static final long DEADLINE_NANOS = 3_000_000_000L;
     private static final int BEHIND_INSTANCES_MAX = 300;
     private static final int INDEX_MAX = 3;
+    /** The learner's service has the lower numbers, for the erasures that it inherits. */
+    private static final long FIRST_REQUEST = 1L << 40;
 
     private final EventQueue events;
     private final SeededRandom random;
@@ -41,9 +44,11 @@ final class ErasureOperator implements ClusterListener {
     private final long nanosMean;
     private final Cluster cluster;
     private final Checks checks;
-    /** By the number of the request. */
+    /** In the order of the requests. */
     private final List<ErasureCall> calls = new ArrayList<>();
     private final Set<LogEntry.Erasure> asked = new HashSet<>();
+    /** The erasures that learners have delivered, in any log. */
+    private final Set<LogEntry.Erasure> made = new HashSet<>();
     private final double lostShare;
     /** The copies that have waited for their turn, the newest last. */
     private final ArrayDeque<ErasedForms.Copy> waited = new ArrayDeque<>();
@@ -86,6 +91,14 @@ final class ErasureOperator implements ClusterListener {
         return message instanceof Submit && !isHealed && random.chance(lostShare);
     }
 
+    /** Learners may repeat the erasures of the lost instances, limited to the part that both logs have (rule E11). */
+    @Override
+    public void logEnded(Continuation next) {
+        LogPosition end = LogPosition.atStartOf(next.instance() + 1);
+        made.stream().filter(erasure -> end.isBefore(erasure.before()))
+                .forEach(erasure -> asked.add(new LogEntry.Erasure(erasure.stream(), end)));
+    }
+
     @Override
     public void heal() {
         isHealed = true;
@@ -116,7 +129,8 @@ final class ErasureOperator implements ClusterListener {
                 asked.add(erasure);
                 calls.add(cluster.history().erase("an operator at " + service.host(), stream,
                         Position.inHistory(before)));
-                learner.requestErasure(calls.size() - 1L, erasure, nowNanos + DEADLINE_NANOS, nowNanos, effects);
+                learner.requestErasure(FIRST_REQUEST + calls.size() - 1, erasure, nowNanos + DEADLINE_NANOS, nowNanos,
+                        effects);
             }
         });
     }
@@ -142,8 +156,8 @@ final class ErasureOperator implements ClusterListener {
 
     @Override
     public void output(Host host, Output output) {
-        if (output instanceof ErasureOutcome outcome) {
-            ErasureCall call = calls.get((int) outcome.request());
+        if (output instanceof ErasureOutcome outcome && outcome.request() >= FIRST_REQUEST) {
+            ErasureCall call = calls.get((int) (outcome.request() - FIRST_REQUEST));
             switch (outcome.kind()) {
                 case DELIVERED -> call.acknowledged(
                         Objects.requireNonNull(cluster.rolesOf(host).learner()).logId().toString(), outcome.instance());
@@ -158,6 +172,7 @@ final class ErasureOperator implements ClusterListener {
                 checks.that(asked.contains(erasure) && cluster.checker().levelAt(delivered.instance()) >= Levels.BOUND,
                         "E1", "instance %d has %s, which nobody has asked for or its level lacks",
                         delivered.instance(), erasure);
+                made.add(erasure);
             }
         }
     }
