@@ -30,6 +30,7 @@ public final class History {
     private final Answers answers = new Answers();
     private final Map<String, List<ObjectCall>> objects = new LinkedHashMap<>();
     private final Map<String, List<LockCall>> locks = new LinkedHashMap<>();
+    private final Map<Write.Consumer, Owners> owners = new LinkedHashMap<>();
     private long recoveryBegan = Clock.NEVER;
 
     /**
@@ -137,6 +138,13 @@ public final class History {
         }
     }
 
+    /** Returns the record of a consumer's owners. */
+    public Owners ownersOf(Write.Consumer consumer) {
+        synchronized (clock) {
+            return owners.computeIfAbsent(consumer, _ -> new Owners(clock, consumer));
+        }
+    }
+
     /**
      * Judges everything that has been recorded. Recording waits meanwhile, for a time that grows with the number of
      * values times the number of logs.
@@ -171,6 +179,7 @@ public final class History {
         answers.reads.stream().filter(read -> read.log.equals(content.log.id))
                 .forEach(read -> ReadJudge.judge(read, content, known, logs, erasures, violations));
         objects.forEach((object, calls) -> ObjectJudge.judge(object, calls, content, logs, violations));
-        locks.forEach((lock, calls) -> LockJudge.judge(lock, calls, content, logs, violations));
+        locks.forEach((lock, calls) -> LockJudge.judge(Promise.LOCK, lock, calls, content, logs, violations));
+        owners.values().forEach(one -> new OwnerJudge(one, content, logs, erasures, violations).judge());
     }
 }

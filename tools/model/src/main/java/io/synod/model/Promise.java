@@ -27,6 +27,15 @@ public enum Promise {
     LOCK,
     /** A consumer has one result for each of its values. */
     CONSUMER,
+    /** A consumer has one owner at a time, and each owner has a higher epoch than all earlier owners. */
+    ONE_OWNER,
+    /** No move succeeds that began after a higher epoch was granted, or after a later reset was acknowledged. */
+    FENCED_MOVE,
+    /**
+     * A reset begins a generation. Its owners get the values in order from its origin on, and pass only those that are
+     * handled, parked, skipped or erased.
+     */
+    GENERATION,
     /**
      * A value is erased only if an erasure reaches it, and it keeps its place and its streams. A learner that has
      * delivered the erasure gives its bytes to nobody.
