@@ -16,7 +16,8 @@ public final class OwnerCalls {
     private OwnerCalls() {}
 
     /**
-     * Gives the consumer to an owner, unless another owner's lease lasts. The present owner gets its epoch again.
+     * Gives the consumer to an owner, unless another owner's lease lasts. The present owner gets its epoch again,
+     * unless it asks for another length of the lease.
      *
      * @param call a random number
      */
@@ -31,7 +32,7 @@ public final class OwnerCalls {
                 return seen.noRoom();
             }
             if (owner != null && owner.name().equals(name) && state.isOwnedAt(owner.epoch())) {
-                if (isFenced(state)) {
+                if (isFenced(state) && owner.leaseMillis() == leaseMillis) {
                     return hasWritten ? new ConsumerCall.Done()
                             : seen.command(new ConsumerCommand.Renew(state.epoch(), state.fault()));
                 }
@@ -39,6 +40,10 @@ public final class OwnerCalls {
                 // owner's release, and would make the ended epoch valid again.
                 if (owner.call() == call) {
                     return seen.fenceBy(state.epoch());
+                }
+                // A claim and its repeat would otherwise end each other's epochs until one of them runs out of time.
+                if (hasWritten) {
+                    return seen.refusal(ProblemType.OWNED, "is being claimed by another call of " + name);
                 }
             }
             return seen.command(new ConsumerCommand.Claim(state.revision(), name, leaseMillis, call));

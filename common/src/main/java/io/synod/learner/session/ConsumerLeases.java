@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Times the leases of consumers by one learner's monotonic clock (rule W3). A lease counts from when this learner has
  * noticed its last renewal, which is never before the owner sent that renewal. It is no part of the log's state.
+ *
+ * <p>A round reads the clock before it reads the socket, and the process may pause in between. So a renewal gets the
+ * time of the round after the one that has found it.
  */
 public final class ConsumerLeases {
 
@@ -21,15 +24,23 @@ public final class ConsumerLeases {
     private long searchedCommands;
     private long searchedNanos;
 
+    /** The owners that the last search has found; null once they have a time. */
+    private @Nullable Map<String, ConsumerState.Owner> found;
+
     /** Notices the renewals that were delivered since the last search. */
     @SuppressWarnings("ReferenceEquality") // a snapshot replaces the table
     public void onRound(@Nullable StreamTable streams, long nowNanos) {
+        if (found != null && nowNanos != searchedNanos) {
+            Map<String, Noticed> timed = new LinkedHashMap<>();
+            found.forEach((consumer, owner) -> timed.put(consumer, notice(consumer, owner, nowNanos)));
+            noticed = timed;
+            found = null;
+        }
         OwnershipTable table = streams == null ? null : streams.ownerships();
         if (table != null && (table != searched
                 || table.commands() != searchedCommands && nowNanos - searchedNanos >= SEARCH_NANOS)) {
-            Map<String, Noticed> found = new LinkedHashMap<>();
-            table.forEachOwner((consumer, owner) -> found.put(consumer, notice(consumer, owner, nowNanos)));
-            noticed = found;
+            found = new LinkedHashMap<>();
+            table.forEachOwner(found::put);
             searched = table;
             searchedCommands = table.commands();
             searchedNanos = nowNanos;
