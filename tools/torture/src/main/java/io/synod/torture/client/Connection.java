@@ -222,6 +222,27 @@ public record Connection(Driver driver, String url, Duration timeout, Codec code
         return driver.start(request("forEach").put("consumer", consumer).put("stream", stream));
     }
 
+    /** Like {@link #forEach(String, String)}, with a lease other than the client's default. */
+    public Call forEach(String consumer, String stream, Duration lease) {
+        return driver.start(request("forEach").put("consumer", consumer).put("stream", stream)
+                .put("leaseMillis", lease.toMillis()));
+    }
+
+    /** Returns where a consumer reads on; null if it does not exist. */
+    public @Nullable Position consumerPosition(String consumer) throws IOException, InterruptedException {
+        JsonNode told = driver.start(request("consumerPosition").put("consumer", consumer)).result();
+        return told.isNull() ? null : Position.of(told);
+    }
+
+    /** Sets a consumer to a position, {@code earliest} or {@code latest}. */
+    public void resetConsumer(String consumer, String to) throws IOException, InterruptedException {
+        driver.start(request("resetConsumer").put("consumer", consumer).put("to", to)).result();
+    }
+
+    public void deleteConsumer(String consumer) throws IOException, InterruptedException {
+        driver.start(request("deleteConsumer").put("consumer", consumer)).result();
+    }
+
     /** Runs a consumer that copies each value to another stream, together with its move. */
     public Call process(String consumer, String stream, String to) {
         return driver.start(request("process").put("consumer", consumer).put("stream", stream).put("to", to));

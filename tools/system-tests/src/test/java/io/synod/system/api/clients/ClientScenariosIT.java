@@ -276,6 +276,26 @@ class ClientScenariosIT {
         });
     }
 
+    @Test
+    void aConsumerHasOneOwnerWhichHandsOverWhenItStops() {
+        clients.each(driver -> new ClientOwners(replicas, driver).handOver(directory));
+    }
+
+    @Test
+    void aConsumerWhoseOwnerIsKilledPassesToAStandby() {
+        clients.each(driver -> new ClientOwners(replicas, driver).kill(directory));
+    }
+
+    @Test
+    void aConsumerThatIsResetOrDeletedGivesItsOwnerNoNewerValue() {
+        clients.each(driver -> new ClientOwners(replicas, driver).resetAndDelete());
+    }
+
+    @Test
+    void aConsumerReportsAnUndecodableValueWhichCanBeSkipped() {
+        clients.each(driver -> new ClientOwners(replicas, driver).skip());
+    }
+
     /** Six consumers run, so a consumer must not take the moves of the others for a reason to move either. */
     @Test
     void theMovesOfConsumersCauseNoFurtherMoves() throws Exception {
@@ -290,14 +310,13 @@ class ClientScenariosIT {
                 replicas.awaitStored(name + "-copy", only);
             });
             Connection log = connect(clients.drivers().getFirst());
-            long[] end = {0, 0};
-            Await.until("the log has no new instance for five seconds", Duration.ofSeconds(20), () -> {
-                long instance = replicas.get("replica-0", "/api/position").path("instance").asLong();
-                if (instance != end[0]) {
-                    end[0] = instance;
-                    end[1] = System.nanoTime();
-                }
-                return System.nanoTime() - end[1] > Duration.ofSeconds(5).toNanos();
+            // Renewals lengthen the log, so only the positions show that nothing moves.
+            Map<List<String>, Long> firstSeenNanos = new ConcurrentHashMap<>();
+            Await.until("no consumer moves for five seconds", Duration.ofSeconds(20), () -> {
+                List<String> stored = replicas.get("replica-0", "/api/consumers").required("consumers").valueStream()
+                        .map(consumer -> consumer.path("position").asString("")).toList();
+                long sinceNanos = firstSeenNanos.computeIfAbsent(stored, _ -> System.nanoTime());
+                return System.nanoTime() - sinceNanos > Duration.ofSeconds(5).toNanos();
             });
             assertThat(values(log, "copies")).hasSameSizeAs(clients.drivers());
             clients.each(driver -> {
