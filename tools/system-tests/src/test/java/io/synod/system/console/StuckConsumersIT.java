@@ -11,6 +11,8 @@ import static io.synod.system.console.ConsolePage.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Synod;
+import io.synod.cli.SynodCommand;
+import io.synod.cli.shared.ExitStatus;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import io.synod.system.support.Await;
@@ -18,10 +20,13 @@ import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Requirement;
 import io.synod.system.support.Tags;
 import io.synod.system.support.http.Browser;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +52,7 @@ class StuckConsumersIT {
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "2", "--forming-level", "4");
                 Browser browser = Browser.start(profile)) {
             assertThat(run(cluster, "consumers set audit 1")).isEqualTo("'audit' reads on at 1:0\n");
-            run(cluster, "upgrade");
+            cluster.synod().run("upgrade").requireOk();
             assertThat(run(cluster, "consumers set audit 2")).isEqualTo("'audit' reads on at 2:0; it was at 1:0\n");
             String value = cluster.post(OF_OWNERS, "/api/values?stream=booking-17", "F99").requireStatus(201).json()
                     .path("instance") + ":0";
@@ -76,6 +81,7 @@ class StuckConsumersIT {
         call(cluster, "renew", failure(cluster, HOSTILE, HOSTILE, value).put("error", HOSTILE).put("stream", HOSTILE)
                 .put("message", "\033[2J\n" + HOSTILE.repeat(9)));
         says(browser, "#consumers", "U+001B[2J");
+        browser.evaluate("String(document.getElementById('consumers').scrollIntoView())");
         picture(browser, "consumer-hostile");
         browser.show(PHONE_WIDTH, PHONE_HEIGHT, false);
         browser.await("nothing is wider than the page, and no text has become an element", SOON,
@@ -115,7 +121,7 @@ class StuckConsumersIT {
         run(cluster, "consumers retry mail");
         assertThat(cluster.get(WATCHED, "/api/consumers/state?name=mail").text()).contains("\"due\":true");
         for (String refused : List.of("skip mail", "delete none", "set seats 999999:0")) {
-            assertThat(cluster.synod().run(("consumers " + refused).split(" ")).exit()).as(refused).isEqualTo(3);
+            assertThat(run(cluster, "consumers " + refused, ExitStatus.REFUSED)).isEmpty();
         }
         run(cluster, "consumers skip mail " + value);
         verdict(browser, "Healthy.");
@@ -168,6 +174,18 @@ class StuckConsumersIT {
     }
 
     private static String run(ProcessCluster cluster, String line) {
-        return cluster.synod().run(line.split(" ")).requireOk().out();
+        return run(cluster, line, ExitStatus.OK);
+    }
+
+    /** Runs a command in this process, since a JVM for each of so many commands would take most of the test's time. */
+    private static String run(ProcessCluster cluster, String line, ExitStatus expected) {
+        String[] words = Stream.concat(Stream.of(line.split(" ")), Stream.of("--data=" + cluster.synod().data()))
+                .toArray(String[]::new);
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int status = SynodCommand.commandLineFor(words).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+                .execute(words);
+        assertThat(status).as("%s: %s%s", line, out, err).isEqualTo(expected.code());
+        return out.toString();
     }
 }
