@@ -44,7 +44,7 @@ final class ConsumerRun<T> {
             if (!hasHandlerFailed && e instanceof ConflictException conflict && claim.isLost()) {
                 return conflict;
             }
-            if (!hasHandlerFailed && !claim.keeper.isStopping()) {
+            if (!hasHandlerFailed && !claim.keeper.isStopping() && !Thread.currentThread().isInterrupted()) {
                 // If a result is refused, for its size for example, an operator can skip the value that it is for.
                 claim.failed(result == null ? null : entry, e, 1);
             }

@@ -10,6 +10,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.learner.Learners;
+import io.synod.protocol.LogId;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +39,8 @@ final class LearnerFeed implements AutoCloseable {
     private volatile @Nullable ClusterFile cluster;
     private JsonCalls learner;
     private LogFeed feed;
+    private String consumer = "";
+    private long epoch;
     private @Nullable JsonCalls successor;
     /** The learners with which the present one is compared, and their addresses. */
     private @Nullable Learners rivals;
@@ -154,10 +157,29 @@ final class LearnerFeed implements AutoCloseable {
     void moveOn() {
         learner = Objects.requireNonNull(successor);
         successor = null;
-        feed.close();
         // With the log's id the successor refuses a position of another log.
-        feed = LogFeed.inLog(learner.asLearner(), feed.log(), feed.from());
+        reopen(feed.log(), feed.from());
+    }
+
+    /** Begins anew, for the owner of a consumer's epoch. */
+    void restart(String from, String ownedConsumer, long ownersEpoch) {
+        consumer = ownedConsumer;
+        epoch = ownersEpoch;
+        failed.clear();
+        reopen(LogId.UNKNOWN, from);
+    }
+
+    private void reopen(LogId log, String from) {
+        feed.close();
+        feed = LogFeed.inLog(learner.asLearner(), log, from);
         feed.filter(streams);
+        feed.fence(consumer, epoch);
+    }
+
+    /** Returns the present learners if this feed follows the members, and else the given. Any thread may call it. */
+    Learners learnersOr(Learners known) {
+        ClusterFile file = cluster;
+        return file == null ? known : Learners.at(calls(), file.learnerAddresses());
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,17 @@ final class LogPrinter implements LogFeed.Consumer {
     interface Progress {
         /** @param printed whether values were printed since the last call */
         void reached(LogPosition next, boolean printed) throws InterruptedException;
+
+        /** Is called before each read. What it throws ends the printing. */
+        default void requireRunning() {}
+
+        /** Returns how long one read may wait. */
+        default long waitNanos() {
+            return WAIT_NANOS;
+        }
+
+        /** Is called before the first value of a read is printed, and may wait or throw. */
+        default void printing(LogPosition first, List<String> streams) {}
     }
 
     private final LearnerFeed source;
@@ -59,6 +71,7 @@ final class LogPrinter implements LogFeed.Consumer {
     private final PrintWriter err;
     /** A new connection begins at a position, so its learner does not know the time at which printing begins. */
     private final @Nullable TimeGate gate;
+    private Progress progress = (_, _) -> {};
     private long left;
     private SessionId session = new SessionId(0, 0);
     private long number;
@@ -99,12 +112,13 @@ final class LogPrinter implements LogFeed.Consumer {
      *
      * @throws CommandFailure if the learner lacks what was asked for, or if it fails and no other takes over
      */
-    void run(Progress progress) throws IOException, InterruptedException {
+    void run(Progress listener) throws IOException, InterruptedException {
+        progress = listener;
         while (true) {
             try {
                 // A learner that takes over before the first value may have retained another part of the log.
                 tellIfIncomplete();
-                print(progress);
+                print();
                 return;
             } catch (CommandFailure e) {
                 boolean isOfLearner = e.status() == ExitStatus.UNREACHABLE || e.status() == ExitStatus.FAILED;
@@ -117,6 +131,11 @@ final class LogPrinter implements LogFeed.Consumer {
                 tell("takes over, since " + e.getMessage());
             }
         }
+    }
+
+    /** Returns how many more values the limit allows. */
+    long left() {
+        return left;
     }
 
     /** Prints the newest values, the newest first. */
@@ -170,10 +189,11 @@ final class LogPrinter implements LogFeed.Consumer {
         tell("has dropped the beginning of the log, so earlier values may be missing");
     }
 
-    private void print(Progress progress) throws IOException, InterruptedException {
+    private void print() throws IOException, InterruptedException {
         try {
             while (left > 0 && (options.follow || !atEnd)) {
-                if (source.feed().read(WAIT_NANOS, this)) {
+                progress.requireRunning();
+                if (source.feed().read(progress.waitNanos(), this)) {
                     answered = true;
                     breaks = 0;
                     told = told.startsWith(PAUSED) ? told : "";
@@ -191,7 +211,7 @@ final class LogPrinter implements LogFeed.Consumer {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (Failure e) {
-            throw failureOf(e);
+            throw e instanceof Failure.Fenced ? e : failureOf(e);
         }
         if (left > 0) {
             // The end of a learner that has stopped is not the end of the log.
@@ -227,6 +247,9 @@ final class LogPrinter implements LogFeed.Consumer {
         if (isEarly || (left == 0 && (number != printedNumber || !session.equals(printedSession)))) {
             number++;
             return;
+        }
+        if (printed == null) {
+            progress.printing(new LogPosition(instance, index), labels.streams());
         }
         left = Math.max(0, left - 1);
         printedSession = session;

@@ -66,9 +66,12 @@ public final class StreamClient implements AutoCloseable {
         };
     }
 
-    private static String describe(AppendOutcome.Conflict conflict) {
+    static String describe(AppendOutcome.Conflict conflict) {
         if (!conflict.isOfConsumer()) {
             return "the stream '" + conflict.name() + "' has a value at " + conflict.actual();
+        }
+        if (conflict.isFenced()) {
+            return "the consumer '" + conflict.name() + "' has an owner, and only that owner can move it";
         }
         return "another has " + (conflict.actual().isNowhere() ? "deleted the consumer '" + conflict.name() + "'"
                 : "moved the consumer '" + conflict.name() + "' to " + conflict.actual());
@@ -101,6 +104,22 @@ public final class StreamClient implements AutoCloseable {
 
     void move(String consumer, LogPosition from, LogPosition to) throws InterruptedException {
         var _ = append(moving(List.of(new AtomicAppend.Move(consumer, from, to))));
+    }
+
+    /**
+     * Moves a consumer that this process runs.
+     *
+     * @param epoch 0 if the consumer runs without an owner
+     * @throws Failure.Fenced if the consumer is no longer this process's to move
+     */
+    void move(String consumer, LogPosition from, LogPosition to, long epoch) throws InterruptedException {
+        AppendOutcome outcome = submit(moving(List.of(new AtomicAppend.Move(consumer, from, to, epoch)))).join();
+        if (outcome instanceof AppendOutcome.Conflicting(var _, var conflicts) && conflicts.getFirst().isFenced()) {
+            throw new Failure.Fenced(describe(conflicts.getFirst()));
+        }
+        if (!(outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _))) {
+            throw failureOf(outcome);
+        }
     }
 
     private static AtomicAppend moving(List<AtomicAppend.Move> moves) {

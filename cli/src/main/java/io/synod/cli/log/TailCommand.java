@@ -6,7 +6,9 @@ import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.property.Ranges;
+import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.LogPages;
+import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamLimits;
 import java.io.FileDescriptor;
@@ -91,7 +93,8 @@ public final class TailCommand implements Callable<Integer> {
 
     @Option(names = "--consumer", paramLabel = "NAME",
             description = "Start at this consumer's position, and save the new position each second and at the end. "
-                    + "--from applies only to a new consumer.")
+                    + "--from applies only to a new consumer. While another process owns the consumer, stand by: "
+                    + "with --follow for ever, and otherwise for one lease.")
     private @Nullable String consumer;
 
     @Override
@@ -110,31 +113,38 @@ public final class TailCommand implements Callable<Integer> {
         String name = consumer;
         if (name == null) {
             try (ClusterAccess access = cluster.open()) {
-                print(access, from, (_, _) -> {});
+                print(access, null);
             }
             return ExitStatus.OK.code();
         }
         try (ClusterAccess access = cluster.openToWrite(); StreamClient client = new StreamClient(access)) {
-            ConsumerProgress progress = new ConsumerProgress(client, name);
-            print(access, progress.from(from), progress);
-            progress.store();
+            // This call explains a wrong name, a refused token and a cluster that does not answer.
+            var _ = client.positionOf(name);
+            print(access, client);
         }
         return ExitStatus.OK.code();
     }
 
-    private void print(ClusterAccess access, String begin, LogPrinter.Progress progress)
-            throws IOException, InterruptedException {
+    /** @param client moves the consumer; null without one */
+    private void print(ClusterAccess access, @Nullable StreamClient client) throws IOException, InterruptedException {
         JsonCalls first = access.learner(learner);
         PrintWriter err = spec.commandLine().getErr();
         try (OutputStream out = new FileOutputStream(FileDescriptor.out);
-                LearnerFeed feed = new LearnerFeed(first, begin, streams, learner == null ? access.direct() : null)) {
-            LogPrinter printer =
-                    new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(out), err);
+                LearnerFeed feed = new LearnerFeed(first, from, streams, learner == null ? access.direct() : null)) {
+            LogPrinter.Options options = new LogPrinter.Options(follow, limit, format);
+            PositionWriter lines = new PositionWriter(out);
             if (reverse) {
-                printer.runBackwards(new LogPages(learner == null ? access.learners() : first.asLearner(), streams));
+                new LogPrinter(feed, options, lines, err)
+                        .runBackwards(new LogPages(learner == null ? access.learners() : first.asLearner(), streams));
                 return;
             }
-            printer.run(progress);
+            if (client == null || consumer == null) {
+                new LogPrinter(feed, options, lines, err).run((_, _) -> {});
+            } else {
+                Learners known = access.learners();
+                new ConsumerTail(client, new ConsumerClient(() -> feed.learnersOr(known), consumer), feed, options,
+                        lines, err).run(from);
+            }
             if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
                 err.println("read up to " + feed.feed().from());
             }

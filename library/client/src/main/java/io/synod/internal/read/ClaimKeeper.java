@@ -275,7 +275,7 @@ public final class ClaimKeeper implements AutoCloseable {
         change(() -> isClosed = true);
     }
 
-    /** Returns why the release has failed; null if it has not. Only a quick failure, as of a broken line, is retried. */
+    /** Returns why the release has failed; null if it has not. Only a quick failure is retried. */
     private @Nullable String send(ConsumerAction release) {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
         boolean wasInterrupted = false;

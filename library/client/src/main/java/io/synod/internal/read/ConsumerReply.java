@@ -13,14 +13,14 @@ public sealed interface ConsumerReply {
     record Done(ConsumerView consumer) implements ConsumerReply {}
 
     /** Another owner's lease lasts. */
-    record Owned(@Override String why) implements ConsumerReply {}
+    record Owned(String why) implements ConsumerReply {}
 
     /** The caller's epoch has ended. */
-    record Fenced(@Override String why) implements ConsumerReply {}
+    record Fenced(String why) implements ConsumerReply {}
 
     /** The cluster has no owners yet, or a client on UDP has no token that lets it make the call. */
-    record Unsupported(@Override String why) implements ConsumerReply {}
+    record Unsupported(String why) implements ConsumerReply {}
 
     /** No learner has served. The call may have been carried out all the same. */
-    record Unanswered(@Override String why) implements ConsumerReply {}
+    record Unanswered(String why) implements ConsumerReply {}
 }

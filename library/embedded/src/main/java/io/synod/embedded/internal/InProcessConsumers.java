@@ -17,6 +17,15 @@ final class InProcessConsumers {
     private InProcessConsumers() {}
 
     static ConsumerOwnership run(LearnerPart learner, String name, ConsumerAction action) throws InterruptedException {
+        ConsumerOwnership answer = call(learner, name, action);
+        if (action instanceof ConsumerAction.Report report && report.fault() != null) {
+            learner.failureMessages().report(answer, report.fault(), report.message());
+        }
+        return answer;
+    }
+
+    private static ConsumerOwnership call(LearnerPart learner, String name, ConsumerAction action)
+            throws InterruptedException {
         ConsumerCalls calls = learner.consumerCalls();
         return switch (action) {
             case ConsumerAction.Read() -> calls.read(name);
@@ -44,7 +53,8 @@ final class InProcessConsumers {
             throw ProblemException.gone(to + " is no longer retained; the log begins at " + first);
         }
         if (end.isBefore(to)) {
-            throw ProblemException.badRequest("the position " + to + " lies beyond the end of the log, which is " + end);
+            throw ProblemException.badRequest(
+                    "the position " + to + " lies beyond the end of the log, which is " + end);
         }
         return to;
     }

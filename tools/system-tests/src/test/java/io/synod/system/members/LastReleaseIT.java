@@ -2,6 +2,10 @@ package io.synod.system.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.Append;
+import io.synod.Codec;
+import io.synod.ConsumerClaim;
+import io.synod.LogConsumer;
 import io.synod.protocol.Levels;
 import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
@@ -18,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +73,31 @@ class LastReleaseIT {
                                 System.out.println(round);
                             }
                             Thread.sleep(50);
+                        }
+                    }
+                }
+            }
+            """;
+
+    /** Runs a consumer before and after a line of input, and prints the number of an attempt that succeeds. */
+    private static final String CONSUMER = """
+            import io.synod.*;
+
+            public class Application {
+                public static void main(String[] args) throws Exception {
+                    try (var synod = Synod.connect(java.nio.file.Path.of(args[0]))) {
+                        for (int attempt = 0; attempt == 0 || attempt == 1 && System.in.read() > 0; attempt++) {
+                            synod.log(Codec.TEXT).append(Append.of("order").to("orders")).join();
+                            LogConsumer<String> mail = synod.log(Codec.TEXT).consumer("mail").streams("orders");
+                            try {
+                                mail.process(entry -> {
+                                    mail.close();
+                                    return Append.of("sent").to("mails");
+                                });
+                                System.out.println(attempt);
+                            } catch (ConflictException e) {
+                                System.out.println("conflict");
+                            }
                         }
                     }
                 }
@@ -130,6 +160,43 @@ class LastReleaseIT {
         }
     }
 
+    @Test
+    void theReleasedLibraryRunsBesideAnOwnerAndGetsItsConsumerOnlyAfterIt() throws Exception {
+        try (ProcessCluster _ = ProcessCluster.up(present, "--replicas", "1");
+                var synod = io.synod.Synod.connect(clusterFile())) {
+            var log = synod.log(Codec.TEXT);
+            LogConsumer<String> billing = log.consumer("billing").streams("rounds").lease(Duration.ofSeconds(1));
+            Thread.ofPlatform().start(() -> billing.process(entry -> Append.of(entry.value()).to("bills")));
+            try (billing; Rounds rounds = new Rounds()) {
+                rounds.awaitMore();
+                long last = rounds.end();
+                Await.until("each round has a bill", SOON, () -> log.stream("bills").read().values().size() == last);
+                assertThat(rounds.running.err()).doesNotContain("WARNING", "SEVERE");
+            }
+            ConsumerClaim<String> owner = Objects.requireNonNull(log.consumer("mail").claim());
+            try (Rounds attempts = new Rounds(CONSUMER)) {
+                Await.until("it has tried", SOON, () -> attempts.running.out().endsWith("\n"));
+                assertThat(attempts.running.out()).isEqualTo("conflict\n");
+                owner.close();
+                assertThat(attempts.end()).isOne();
+            }
+            assertThat(log.stream("mails").read().values()).containsExactly("sent");
+        }
+    }
+
+    @Test
+    void aConsumerRunsWithoutAnOwnerAtReleasedServers() {
+        int offset = ProcessCluster.freeOffset();
+        released.run("up", "--replicas", "1", "--port-offset", String.valueOf(offset)).requireOk();
+        try (ProcessCluster _ = ProcessCluster.running(present, offset)) {
+            String line = present.run("submit", "one").requireOk().out();
+            Synod.Result first = present.run("tail", "--consumer", "mail").requireOk();
+            assertThat(first.out()).isEqualTo(line);
+            assertThat(first.err()).containsOnlyOnce("runs without an owner");
+            assertThat(present.run("tail", "--consumer", "mail").requireOk().out()).isEmpty();
+        }
+    }
+
     /** Each example reads, decides and appends. Its folder has the client of the release. */
     @Test
     void theReleasedClientsForPythonAndTypeScriptWorkInANewCluster() throws IOException {
@@ -187,12 +254,16 @@ class LastReleaseIT {
         private final Synod.Running running;
 
         Rounds() throws IOException {
+            this(APPLICATION);
+        }
+
+        Rounds(String source) throws IOException {
             List<String> command = new ArrayList<>(Synod.quickJava());
             try (Stream<Path> jars = Files.list(release.libraries())) {
                 command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp",
                         jars.filter(jar -> jar.getFileName().toString().matches("synod-(client|common)-\\d.*"))
                                 .map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
-                        Files.writeString(directory.resolve("Application.java"), APPLICATION).toString(),
+                        Files.writeString(directory.resolve("Application.java"), source).toString(),
                         clusterFile().toString()));
             }
             Path out = directory.resolve("application.out");

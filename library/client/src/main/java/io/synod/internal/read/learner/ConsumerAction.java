@@ -11,17 +11,26 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface ConsumerAction {
 
+    /** A call that may carry a fault. */
+    sealed interface Report extends ConsumerAction {
+
+        @Nullable
+        ConsumerFault fault();
+
+        String message();
+    }
+
     /** Asks for the consumer, and changes nothing. */
     record Read() implements ConsumerAction {}
 
     record Claim(String owner, int leaseMillis) implements ConsumerAction {}
 
-    record Renew(long epoch, @Nullable ConsumerFault fault, String message) implements ConsumerAction {}
+    record Renew(long epoch, @Nullable ConsumerFault fault, String message) implements Report {}
 
     /** Ends whichever epoch the owner has, since a claim whose answer was lost may have given it another. */
-    record Release(String owner, @Nullable ConsumerFault fault, String message) implements ConsumerAction {}
+    record Release(String owner, @Nullable ConsumerFault fault, String message) implements Report {}
 
-    record Park(long epoch, ConsumerFault fault, String message) implements ConsumerAction {}
+    record Park(long epoch, ConsumerFault fault, String message) implements Report {}
 
     record Unpark(long epoch, LogPosition value) implements ConsumerAction {}
 
