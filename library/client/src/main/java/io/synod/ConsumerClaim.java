@@ -136,9 +136,17 @@ public final class ConsumerClaim<T> implements AutoCloseable {
     /**
      * Says that a handler begins with a value, or with a batch that begins there. Unless {@link #handled} or
      * {@link #failed} follows {@linkplain LogConsumer#hungAfter in time}, operators see the consumer as hung.
+     *
+     * @param first null for work that concerns no value, such as emptying a table
      */
-    public void handling(StreamEntry<?> first) {
-        keeper.onHandling(Log.placeOf(first.position()), streamOf(first));
+    public void handling(@Nullable StreamEntry<?> first) {
+        keeper.onHandling(first == null ? LogPosition.NOWHERE : Log.placeOf(first.position()),
+                first == null ? "" : streamOf(first));
+    }
+
+    /** Ends what {@link #handling} has begun, but unlike {@link #handled} lets an earlier failure stand. */
+    public void returned() {
+        keeper.onReturned();
     }
 
     /** Says that the handler has succeeded, so that the consumer is not stuck. */

@@ -101,13 +101,13 @@ public final class ClaimKeeper implements AutoCloseable {
 
     private void renew() {
         try {
-            LogPosition hungAt = LogPosition.NOWHERE;
+            LogPosition hungAt = null;
             while (awaitCall(ClaimMachine.Phase.OWNING) instanceof ConsumerAction.Renew renewal) {
                 ConsumerFault fault = renewal.fault();
                 var unused = call(renewal, "renew its lease");
                 if (fault != null && fault.isHung() && !fault.position().equals(hungAt)) {
                     hungAt = fault.position();
-                    warn("hangs at " + hungAt
+                    warn("hangs" + (hungAt.isNowhere() ? "" : " at " + hungAt)
                             + (fault.stream().isEmpty() ? "" : " of the stream '" + fault.stream() + "'"));
                 }
             }
@@ -165,6 +165,10 @@ public final class ClaimKeeper implements AutoCloseable {
         if (machine.waitNanos(System.nanoTime()) == 0) {
             notifyAll();
         }
+    }
+
+    public void onReturned() {
+        change(machine::onReturned);
     }
 
     public void onFailed(ConsumerFault fault, String message) {

@@ -212,6 +212,11 @@ public final class ClaimMachine {
         return handling != null;
     }
 
+    /** Says that other work than a value's has ended, which is no recovery from a failure. */
+    public void onReturned() {
+        handling = null;
+    }
+
     public void onHandled() {
         handling = null;
         failure = null;

@@ -113,6 +113,17 @@ class ClaimMachineTests {
     }
 
     @Test
+    void workWithoutAValueCanHangAndItsEndLeavesAFailureStanding() {
+        call(0, 0, done());
+        machine.onFailed(failure(1), "why");
+        machine.onHandling(LogPosition.NOWHERE, "", at(0));
+        assertThat(call(2_000, 2_000, done()))
+                .isEqualTo(new ConsumerAction.Renew(7, new ConsumerFault(LogPosition.NOWHERE, "", "", true, 1), ""));
+        machine.onReturned();
+        assertThat(call(2_001, 2_001, done())).isEqualTo(new ConsumerAction.Renew(7, failure(1), "why"));
+    }
+
+    @Test
     void aSlowRenewalDoesNotMakeAValueDueAgain() {
         call(0, 0, done(VALUE));
         assertThat(machine.due()).containsExactly(VALUE);
