@@ -11,10 +11,8 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -37,13 +35,12 @@ final class Delivery {
     private final Activity activity;
     private final CountDownLatch stop;
     private final Attempts attempts;
-    /** A late answer to a renewal may still list these values as due, though they are done. */
-    private final Set<Position> retried = new HashSet<>();
     private volatile @Nullable LogReader<byte[]> reader;
     /** The values that the handler has got in a call whose success is not certain yet. */
     private List<StreamEntry<byte[]>> inHandler = List.of();
     private @Nullable Throwable handlerFailure;
     private @Nullable Throwable valueFailure;
+    private boolean isClosed;
 
     Delivery(Endpoint endpoint, @Nullable ConsumerClaim<byte[]> claim, Activity activity, CountDownLatch stop) {
         this.endpoint = endpoint;
@@ -63,8 +60,9 @@ final class Delivery {
                 throw e;
             } catch (Exception | Error e) {
                 activity.returned();
-                if (e instanceof ConflictException && inHandler.isEmpty() && claim != null && claim.epoch() == 0) {
-                    return;
+                // A client without an epoch, or a restore of the log, moves a consumer without ending its claim.
+                if (e instanceof ConflictException conflict && inHandler.isEmpty() && claim != null && !isLost()) {
+                    throw conflict;
                 }
                 onFailure(e);
             }
@@ -87,11 +85,12 @@ final class Delivery {
     }
 
     private boolean goesOn() {
-        return stop.getCount() > 0 && !isLost();
+        return stop.getCount() > 0 && !isLost() && !isClosed;
     }
 
     private boolean awaitHeld() throws InterruptedException {
-        return goesOn() && (claim == null || claim.awaitHeld());
+        isClosed = claim != null && !claim.awaitHeld();
+        return goesOn();
     }
 
     private void read() throws InterruptedException {
@@ -263,10 +262,9 @@ final class Delivery {
             if (!Positions.isBefore(parked, next)) {
                 continue;
             }
-            if (!retried.contains(parked) && !retry(claim, parked)) {
+            if (!retry(claim, parked)) {
                 return false;
             }
-            retried.add(parked);
             claim.unpark(parked);
         }
         return true;

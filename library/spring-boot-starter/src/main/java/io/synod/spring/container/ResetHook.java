@@ -33,9 +33,9 @@ public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Con
         Runnable call = callFor(claim);
         if (call == null) {
             throw new SynodException("the consumer was reset to "
-                    + Objects.toString(claim.origin(), "the earliest value") + ", but the database has the values up to "
-                    + reached + ", and " + obstacle() + ". To go on without a rebuild, run 'synod consumers set "
-                    + consumer + " " + reached.instance() + ":" + reached.index() + "'");
+                    + Objects.toString(claim.origin(), "the earliest value") + ", but the database has the values"
+                    + " up to " + reached + ", and " + obstacle() + ". To go on without a rebuild, run"
+                    + " 'synod consumers set " + consumer + " " + reached.instance() + ":" + reached.index() + "'");
         }
         return call;
     }

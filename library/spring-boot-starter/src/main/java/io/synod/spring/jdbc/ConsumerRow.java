@@ -59,6 +59,9 @@ public final class ConsumerRow implements PositionStore {
     private final TransactionTemplate transactions;
     private final Supplier<String> logId;
 
+    /** Is true once a commit of this process has turned out to be lost. */
+    volatile boolean hasLostCommit;
+
     /** The supplier {@code logId} asks the cluster for the id of its log. */
     public ConsumerRow(String consumer, DataSource dataSource, TransactionTemplate transactions,
             Supplier<String> logId) {

@@ -31,7 +31,6 @@ final class RowCursor implements Cursor {
     private State state = new State(null, 0, 0, null);
     private long followedNanos = System.nanoTime();
     private long checkedNanos = System.nanoTime();
-    private boolean hasLostCommit;
 
     RowCursor(ConsumerRow row, ConsumerClaim<byte[]> claim, ResetHook hook, Supplier<String> logId) {
         this.row = row;
@@ -42,10 +41,16 @@ final class RowCursor implements Cursor {
 
     @Override
     public @Nullable Position load() throws InterruptedException {
+        Position committed = state.generation() == claim.generation() ? state.next() : null;
         state = row.fence(claim.epoch());
         if (state.epoch() != claim.epoch()) {
             throw new UselessClaimException("the row in synod_consumers has the epoch " + state.epoch() + ", and this"
                     + " claim only " + claim.epoch() + "; another owner or another cluster uses the row");
+        }
+        if (Positions.isBefore(state.next(), committed)) {
+            row.hasLostCommit = true;
+            // This claim would pass the values that it has parked, even those that are no longer parked.
+            throw new UselessClaimException("the database has lost commits, and is no longer at " + committed);
         }
         if (state.generation() != claim.generation()) {
             Position retried = Positions.isBefore(state.retried(), claim.origin()) ? state.retried() : null;
@@ -102,7 +107,7 @@ final class RowCursor implements Cursor {
     }
 
     private void moveTo(Position next, Runnable work) {
-        change(new State(next, state.epoch(), state.generation(), state.retried()), work, hasLostCommit);
+        change(new State(next, state.epoch(), state.generation(), state.retried()), work, row.hasLostCommit);
     }
 
     @Override
@@ -129,7 +134,6 @@ final class RowCursor implements Cursor {
     private void expect(boolean isRowAsLeft) {
         checkedNanos = System.nanoTime();
         if (!isRowAsLeft) {
-            hasLostCommit = true;
             throw new SynodException("the row in synod_consumers is not as this owner has left it: there is a new"
                     + " owner, the database was restored, or a commit was rolled back");
         }

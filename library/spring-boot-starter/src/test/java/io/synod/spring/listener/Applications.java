@@ -43,7 +43,8 @@ abstract class Applications {
 
     @BeforeEach
     void open(@TempDir Path directory) {
-        synod = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory).start();
+        synod = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
+                .property("paxos.learner.retention.bytes", "1MB").property("paxos.learner.memory-bytes", "4MB").start();
         log = synod.log(Codec.TEXT);
     }
 

@@ -4,21 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
 import io.synod.Append;
 import io.synod.Codec;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
+import io.synod.embedded.internal.InProcessReplicas;
 import io.synod.spring.JacksonCodec;
 import io.synod.spring.listener.ListenerStatus.State;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -206,6 +211,38 @@ class ListenerTests extends Applications {
             awaitProblem(listeners, "synod upgrade");
             listeners.stop();
             assertThat(got).isEmpty();
+        }
+    }
+
+    @Test
+    void aListenerWhoseConnectionIsClosedSaysSo() {
+        SynodListeners listeners = start(new Texts());
+        reach(listeners, append("a"));
+        synod.close();
+        awaitProblem(listeners, "RefusedException", "closed");
+    }
+
+    @Test
+    void aCallIsObserved() {
+        ObservationRegistry registry = ObservationRegistry.create();
+        registry.observationConfig().observationHandler(context -> got.add(String.valueOf(context.getName())));
+        reach(start(registry, new Texts()), append("a"));
+        assertThat(got).containsExactly("synod.process", "a");
+    }
+
+    @Test
+    @Tag("long")
+    void aListenerStartsAndStopsWhileTheClusterIsDown(@TempDir Path directory) {
+        try (InProcessReplicas cluster = new InProcessReplicas(1, directory, Map.of());
+                Synod client = cluster.connect()) {
+            SynodListeners listeners = startAt(client, new Texts());
+            assertThat(listeners.await("c", append("elsewhere"), Duration.ofMillis(300))).isFalse();
+            listeners.stop();
+            listeners.start();
+            cluster.start(0);
+            reach(listeners, client.log(Codec.TEXT).append(Append.of("a").to("s")).join());
+            listeners.stop();
+            assertThat(got).containsExactly("a");
         }
     }
 

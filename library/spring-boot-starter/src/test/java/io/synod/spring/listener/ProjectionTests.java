@@ -156,6 +156,27 @@ class ProjectionTests extends Applications {
     }
 
     @Test
+    @Tag("long")
+    void whatRetentionHasDroppedIsNeitherUnparkedNorCleared() {
+        properties.put("park", 1);
+        failAt("b", new IllegalStateException("bad"));
+        Position bad = append("a", "b").next();
+        SynodListeners listeners = start(manager, new Clearing());
+        until(() -> {
+            log.append("x".repeat(300_000)).join();
+            reach(listeners, append(""));
+            return !log.stream("s").read().values().contains("b");
+        });
+        operate("retry", bad);
+        until(() -> String.valueOf(listeners.status("c").lastError()).contains("LogGoneException"));
+        assertThat(listeners.status("c").parked()).isEqualTo(1);
+
+        listeners.reset("c");
+        awaitProblem(listeners, "no longer retained", "Position parameter");
+        assertThat(table()).isEqualTo("a");
+    }
+
+    @Test
     void anOutageParksNothing() {
         properties.put("park", 1);
         AtomicInteger calls = new AtomicInteger();
@@ -223,6 +244,23 @@ class ProjectionTests extends Applications {
         listeners.start();
         reach(listeners, append("d"));
         assertThat(table()).isEqualTo("abcd");
+    }
+
+    @Test
+    void aRestoredDatabaseGetsAValueThatWasParkedAndRetriedSince() {
+        properties.put("park", 1);
+        failAt("a", new IllegalStateException("bad"));
+        Position bad = append("a");
+        SynodListeners listeners = start(manager, new Projection());
+        reach(listeners, bad);
+        afterInsert = _ -> {};
+        operate("retry", bad);
+        until(() -> listeners.status("c").parked() == 0);
+
+        jdbc.update("DELETE FROM seen");
+        jdbc.update("UPDATE synod_consumers SET next_instance = 1, next_index = 0, retried = NULL");
+        reach(listeners, append("b"));
+        assertThat(table()).isEqualTo("ab");
     }
 
     @Test
