@@ -106,7 +106,7 @@ class TracingTests {
     }
 
     private List<String> ancestries(String name) {
-        return spans.stream().filter(span -> span.name().equals(name)).map(this::ancestry).toList();
+        return spans.stream().filter(span -> name.equals(span.name())).map(this::ancestry).toList();
     }
 
     @Test

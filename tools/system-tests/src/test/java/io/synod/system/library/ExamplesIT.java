@@ -2,6 +2,7 @@ package io.synod.system.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.system.support.FreePorts;
 import io.synod.system.support.Http;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
@@ -87,6 +88,30 @@ class ExamplesIT {
             bookings.awaitLine("Started BookingsServer");
             assertThat(directory.resolve("bookings-data")).isNotEmptyDirectory();
         }
+    }
+
+    @Test
+    void withoutASharedDatabaseEachProcessOfTheBookingsFillsItsOwnTable() throws IOException {
+        List<Integer> ports = List.of(FreePorts.ofMember(), FreePorts.ofMember());
+        try (Program one = bookingsAt(ports.getFirst()); Program two = bookingsAt(ports.getLast())) {
+            List.of(one, two).forEach(program -> program.awaitLine("Started BookingsServer"));
+            String at = Http.send(http, ofShow(ports.getFirst(), "seats/1,2?guest=ann&cents=1")
+                    .PUT(BodyPublishers.noBody()).build()).headers().firstValue("Written-At").orElseThrow();
+            for (int port : ports) {
+                assertThat(Http.call(http, ofShow(port, "takings?after=" + at).build()).text()).contains("\"sold\":2,");
+            }
+        }
+    }
+
+    private static Program bookingsAt(int port) throws IOException {
+        List<String> command = new ArrayList<>(Synod.quickJava());
+        command.addAll(List.of("-jar", ExampleLoad.bookingsJar(), "--server.address=127.0.0.1", "--server.port=" + port,
+                "--logging.pattern.console=%m%n", "--synod.cluster-file=data/cluster.properties"));
+        return new Program(directory, command);
+    }
+
+    private static HttpRequest.Builder ofShow(int port, String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/shows/tosca/" + path)).timeout(SOON);
     }
 
     @Test
