@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 class PublicApiTests {
 
     private static final Path LIST = Path.of("src", "test", "resources", "public-api.txt");
-    private static final Set<String> PACKAGES =
-            Set.of("io.synod", "io.synod.embedded", "io.synod.lock", "io.synod.spring", "io.synod.testing");
+    private static final Set<String> PACKAGES = Set.of("io.synod", "io.synod.embedded", "io.synod.lock",
+            "io.synod.spring", "io.synod.spring.listener", "io.synod.testing");
 
     @Test
     void itIsAsListed() throws IOException {
@@ -60,7 +60,7 @@ class PublicApiTests {
 
     @Test
     void onlyTheApiItselfUsesTheLibrarysMachinery() {
-        noClasses().that().resideInAnyPackage("io.synod.lock", "io.synod.spring", "io.synod.testing")
+        noClasses().that().resideInAnyPackage("io.synod.lock", "io.synod.spring..", "io.synod.testing")
                 .should().dependOnClassesThat().resideInAPackage("io.synod.internal..")
                 .check(new ClassFileImporter().importPackages("io.synod.lock", "io.synod.spring", "io.synod.testing"));
     }
