@@ -177,7 +177,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 claim -> store != null ? new PacedCursor(new InStore(store, key), names.length > 0)
                         : PacedCursor.inLog(Objects.requireNonNull(claim), null),
                 (one, epoch) -> observations.observe(key, one, () -> sendMessage(messageOf(one.getFirst(), epoch))),
-                1, 0, hungAfter));
+                1, 0, hungAfter), true);
         container = started;
         started.start();
     }

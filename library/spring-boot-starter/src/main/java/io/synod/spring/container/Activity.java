@@ -105,7 +105,7 @@ public final class Activity {
         Duration taken = Duration.ofNanos(System.nanoTime() - running.begunNanos());
         return taken.compareTo(endpoint.hungAfter()) < 0 ? null
                 : endpoint.title() + " has hung for " + taken.toSeconds() + " s"
-                        + (running.first() == null ? " in a reset, or in the store of its position"
+                        + (running.first() == null ? " in a batch, a reset, or the store of its position"
                                 : at(running.first()));
     }
 

@@ -59,7 +59,7 @@ final class Delivery {
             } catch (Cursor.UselessClaimException e) {
                 throw e;
             } catch (Exception | Error e) {
-                activity.returned();
+                returned();
                 // A client without an epoch, or a restore of the log, moves a consumer without ending its claim.
                 if (e instanceof ConflictException conflict && inHandler.isEmpty() && claim != null && !isLost()) {
                     throw conflict;
@@ -97,9 +97,9 @@ final class Delivery {
         if (!awaitHeld()) {
             return;
         }
-        activity.calling(null);
+        calling(null);
         Position next = cursor.load();
-        activity.returned();
+        returned();
         try (LogReader<byte[]> open = claim != null ? claim.follow(next)
                 : next == null ? endpoint.stream().followAll() : endpoint.stream().follow(next)) {
             reader = open;
@@ -114,9 +114,9 @@ final class Delivery {
                     next = deliver(batch);
                     reached(next);
                 }
-                activity.calling(null);
+                calling(null);
                 cursor.keepUp(searched);
-                activity.returned();
+                returned();
                 if (searched != null) {
                     reached(searched);
                 }
@@ -147,7 +147,8 @@ final class Delivery {
         }
         List<StreamEntry<byte[]>> values = batch.stream().filter(entry -> !isPassed(entry)).toList();
         Position next = batch.getLast().position().next();
-        calling(values.isEmpty() ? first : values.getFirst());
+        // An operator can skip the value that is named, so a batch names none.
+        calling(batch.size() == 1 ? first : null);
         cursor.advance(next, () -> handle(values));
         committed();
         return next;
@@ -170,7 +171,14 @@ final class Delivery {
         return entry.isErased() || claim != null && claim.isPassed(entry.position());
     }
 
-    private void calling(StreamEntry<byte[]> first) {
+    private void returned() {
+        activity.returned();
+        if (claim != null) {
+            claim.returned();
+        }
+    }
+
+    private void calling(@Nullable StreamEntry<byte[]> first) {
         activity.calling(first);
         if (claim != null) {
             claim.handling(first);
@@ -192,6 +200,9 @@ final class Delivery {
             // A rollback that fails too would hide this failure.
             handlerFailure = e;
             throw e;
+        } finally {
+            // An interrupt that the handler has left behind would end the claim, and the count of attempts with it.
+            var unused = Thread.interrupted();
         }
     }
 
@@ -241,7 +252,7 @@ final class Delivery {
         } else {
             attempts.onOutage();
         }
-        StreamEntry<byte[]> entry = values.isEmpty() ? null : values.getFirst();
+        StreamEntry<byte[]> entry = values.size() == 1 ? values.getFirst() : null;
         activity.failed(entry, cause);
         if (claim != null) {
             claim.failed(entry, cause, attempts.failures());

@@ -18,9 +18,12 @@ public final class ListenerContainer {
 
     private final Endpoint endpoint;
     private final Activity activity;
+    private final boolean isDaemon;
     private @Nullable Run run;
 
-    public ListenerContainer(Endpoint endpoint) {
+    /** Unless it is a daemon, a running container keeps the JVM alive. */
+    public ListenerContainer(Endpoint endpoint, boolean isDaemon) {
+        this.isDaemon = isDaemon;
         this.endpoint = endpoint;
         this.activity = new Activity(endpoint);
     }
@@ -65,7 +68,8 @@ public final class ListenerContainer {
         private volatile @Nullable Delivery delivery;
 
         Run(@Nullable Thread former) {
-            thread = Thread.ofPlatform().name("synod-" + endpoint.name()).daemon().unstarted(() -> runAfter(former));
+            thread = Thread.ofPlatform().name("synod-" + endpoint.name()).daemon(isDaemon)
+                    .unstarted(() -> runAfter(former));
         }
 
         private void runAfter(@Nullable Thread former) {

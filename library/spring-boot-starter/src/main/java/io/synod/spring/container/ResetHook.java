@@ -35,7 +35,8 @@ public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Con
             throw new SynodException("the consumer was reset to "
                     + Objects.toString(claim.origin(), "the earliest value") + ", but the database has the values"
                     + " up to " + reached + ", and " + obstacle() + ". To go on without a rebuild, run"
-                    + " 'synod consumers set " + consumer + " " + reached.instance() + ":" + reached.index() + "'");
+                    + " 'synod consumers set " + consumer + " " + reached.instance() + ":" + reached.index()
+                    + "'; values that were parked in that range then stay unhandled");
         }
         return call;
     }

@@ -79,10 +79,11 @@ final class RowCursor implements Cursor {
                 logger.warn("the database has no position of the consumer '" + hook.consumer()
                         + "', so its listener begins at " + Objects.toString(origin, "the earliest value"));
             }
-            return hasLeftOrigin ? hook.ifPossible(claim) : () -> {};
+            return origin != null || hasLeftOrigin ? hook.ifPossible(claim) : () -> {};
         }
         // A wrong address of the cluster must not clear the tables.
-        if (origin == null && !reached.log().equals(logId.get())) {
+        boolean isFreshReset = origin != null && !hasLeftOrigin && claim.generation() > state.generation();
+        if (!isFreshReset && !reached.log().equals(logId.get())) {
             throw new SynodException("the database is at " + reached + ", which is a position of another log. Check"
                     + " the address of the cluster. " + howToRebuild());
         }

@@ -1,6 +1,7 @@
 package io.synod.spring.listener;
 
 import io.synod.Codec;
+import io.synod.Log;
 import io.synod.spring.JacksonCodec;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -20,30 +21,41 @@ final class ListenerCodecs {
     /** The name is that of a bean, or is empty. */
     static Codec<?> choose(ConfigurableListableBeanFactory beans, String name, List<ListenerMethod> methods) {
         if (!name.isEmpty()) {
-            Class<?> decoded = decodedBy(beans, name);
+            Class<?> decoded = typeOf(beans, name, Codec.class).toClass();
             methods.forEach(one -> one.method.require(
                     decoded.isAssignableFrom(one.eventClass) || one.eventClass.isAssignableFrom(decoded),
                     "cannot take the " + decoded.getName() + " of the codec '" + name + "'"));
             return beans.getBean(name, Codec.class);
         }
-        List<String> fitting = Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, Codec.class))
-                .filter(bean -> decodedBy(beans, bean) != Object.class
-                        && methods.stream().allMatch(one -> typeOf(beans, bean).isAssignableFrom(one.eventType)))
-                .toList();
+        List<String> fitting = fitting(beans, Codec.class, methods);
         if (fitting.size() > 1) {
             throw new IllegalStateException("the codecs " + fitting + " all fit; name one in the attribute 'codec'");
         }
-        return fitting.isEmpty() ? builtIn(beans, methods) : beans.getBean(fitting.getFirst(), Codec.class);
+        if (!fitting.isEmpty()) {
+            return beans.getBean(fitting.getFirst(), Codec.class);
+        }
+        List<String> logs = fitting(beans, Log.class, methods);
+        List<Codec<?>> ofLogs =
+                logs.stream().<Codec<?>>map(log -> ((Log<?>) beans.getBean(log)).codec()).distinct().toList();
+        if (ofLogs.size() > 1) {
+            throw new IllegalStateException("the codecs of the logs " + logs + " all fit; define a Codec bean");
+        }
+        return ofLogs.isEmpty() ? builtIn(beans, methods) : ofLogs.getFirst();
     }
 
-    private static Class<?> decodedBy(ConfigurableListableBeanFactory beans, String name) {
-        return typeOf(beans, name).toClass();
+    private static List<String> fitting(ConfigurableListableBeanFactory beans, Class<?> kind,
+            List<ListenerMethod> methods) {
+        return Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, kind)).filter(bean -> {
+            ResolvableType type = typeOf(beans, bean, kind);
+            return type.toClass() != Object.class
+                    && methods.stream().allMatch(one -> type.isAssignableFrom(one.eventType));
+        }).toList();
     }
 
-    private static ResolvableType typeOf(ConfigurableListableBeanFactory beans, String name) {
-        ResolvableType ofClass = ResolvableType.forInstance(beans.getBean(name)).as(Codec.class).getGeneric(0);
+    private static ResolvableType typeOf(ConfigurableListableBeanFactory beans, String name, Class<?> kind) {
+        ResolvableType ofClass = ResolvableType.forInstance(beans.getBean(name)).as(kind).getGeneric(0);
         return ofClass.resolve() != null || !beans.containsBeanDefinition(name) ? ofClass
-                : beans.getMergedBeanDefinition(name).getResolvableType().as(Codec.class).getGeneric(0);
+                : beans.getMergedBeanDefinition(name).getResolvableType().as(kind).getGeneric(0);
     }
 
     private static Codec<?> builtIn(ConfigurableListableBeanFactory beans, List<ListenerMethod> methods) {

@@ -59,7 +59,7 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                 claim -> store.cursor(withEpoch(claim), hook),
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
                 batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter);
-        return new Listener(consumer, new ListenerContainer(endpoint), unclaimed,
+        return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
                 new ProgressWaits(consumer, stream, store), !(store instanceof PositionStore.InLog), isAutoStartup());
     }
 

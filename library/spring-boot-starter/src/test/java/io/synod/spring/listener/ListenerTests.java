@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.synod.Append;
 import io.synod.Codec;
+import io.synod.Log;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.Synod;
@@ -244,6 +245,24 @@ class ListenerTests extends Applications {
             listeners.stop();
             assertThat(got).containsExactly("a");
         }
+    }
+
+    static class Logs {
+        @Bean
+        Log<Record> records(Synod synod) {
+            return synod.log(JacksonCodec.events(new JsonMapper(), Record.class, Plain.class, Booked.class));
+        }
+    }
+
+    @Test
+    void theCodecOfALogBeanTellsTheTypesOfAnUnsealedFamilyApart() {
+        reach(start(Logs.class, new Object() {
+            @SynodListener(consumer = "c")
+            void on(Plain value) {
+                got.add(value);
+            }
+        }), append("{\"type\":\"Booked\",\"seat\":1}", "{\"type\":\"Plain\",\"seat\":2}"));
+        assertThat(got).containsExactly(new Plain(2));
     }
 
     private void refuses(String reason, Object... beans) {

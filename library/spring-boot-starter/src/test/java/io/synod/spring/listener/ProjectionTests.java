@@ -177,6 +177,15 @@ class ProjectionTests extends Applications {
     }
 
     @Test
+    void aResetClearsATableThatWasFilledWithoutARow() {
+        Position written = append("a");
+        jdbc.update("INSERT INTO seen VALUES ('a', 0)");
+        log.consumer("c").resetToEarliest();
+        reach(start(manager, new Clearing()), written);
+        assertThat(table()).isEqualTo("a");
+    }
+
+    @Test
     void anOutageParksNothing() {
         properties.put("park", 1);
         AtomicInteger calls = new AtomicInteger();
