@@ -270,7 +270,7 @@ final class Inbox {
      */
     private boolean believes(Peer from, Memberships told, Memberships known) {
         return from.node.type().hosts(RoleType.ACCEPTOR) || known.number() > 0 && known.logId().equals(told.logId())
-                || !self.hosts(RoleType.ACCEPTOR) && node.fits(told);
+                || !self.hosts(RoleType.ACCEPTOR) && node.fits(told) && !node.needsAcceptorsWord(told);
     }
 
     /**

@@ -286,6 +286,15 @@ public final class Node {
                 || log.number() == 0 || rules.fits(log, configured);
     }
 
+    /**
+     * Returns whether only an acceptor may bring this node into a log (rule R2). Two restores of one backup begin logs
+     * that fit the same configuration, and a learner stays in the first one in which it delivers. Until members change,
+     * the acceptors of its configuration can name the right one.
+     */
+    boolean needsAcceptorsWord(Memberships log) {
+        return settings.type() == NodeType.LEARNER && settings.continuation() != null && log.number() == 1;
+    }
+
     /** The memberships that the node uses. May be called by any thread. */
     public Memberships memberships() {
         return memberships;

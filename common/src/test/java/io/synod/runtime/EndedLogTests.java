@@ -21,6 +21,7 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.LearnerRegistered;
+import io.synod.protocol.message.MembershipUpdate;
 import io.synod.protocol.message.Message;
 import io.synod.runtime.setup.NodeSettings;
 import java.util.List;
@@ -96,6 +97,22 @@ class EndedLogTests {
         accept(1, 3, 1, "new");
         assertThat(learner.logId()).isEqualTo(NEW.logId());
         assertThat(learner.delivered()).isEqualTo(3);
+        assertThat(host.node.memberships()).isEqualTo(NEW);
+    }
+
+    @Test
+    void aProposerThatHasOutlivedAnEarlierRestoreOfTheSameBackupLeadsNoLearnerThere() {
+        TestCluster.Host host = startLearner(CONTINUATION);
+        TestCluster.Host proposer = cluster.start(NodeType.PROPOSER, 0, 200);
+        Memberships earlier = formed(30, CONTINUATION);
+        proposer.role().onNextRound.add(effects -> effects.adopt(earlier));
+        for (int i = 0; i < 3; i++) {
+            proposer.role().sendNextRound(LEARNER, new MembershipUpdate(earlier));
+            cluster.settle();
+        }
+        assertThat(host.node.memberships().number()).isZero();
+
+        start(0, NEW, 110);
         assertThat(host.node.memberships()).isEqualTo(NEW);
     }
 
