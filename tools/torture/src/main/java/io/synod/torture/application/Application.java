@@ -11,14 +11,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Application extends LogCalls, StreamCalls {
 
+    /** A value that a consumer's handler has, and the epoch that the handler sees; 0 if the cluster has no owners. */
+    record Input(String id, long epoch) {}
+
     /**
      * Runs a consumer until the consumer needs a result, or for a second.
      *
      * @param result the result for the value that the last call has returned; null if that call returned none
-     * @return the id of the value that needs a result; null for none
+     * @return the value that needs a result; null for none
      */
     @Nullable
-    String consume(Write.Consumer consumer, Write.@Nullable Value result) throws IOException, InterruptedException;
+    Input consume(Write.Consumer consumer, Write.@Nullable Value result) throws IOException, InterruptedException;
+
+    /** Ends the run of the consumer, if there is one, so that a standby takes over. */
+    void stopConsuming() throws IOException, InterruptedException;
 
     Register.State update(String id) throws IOException, InterruptedException;
 

@@ -20,14 +20,14 @@ final class ConsumerRun implements AutoCloseable {
     private static final long WAIT_MILLIS = 1_000;
 
     /** The run needs a result for an input, or it has failed. */
-    private record Event(String input, @Nullable CallFailure failure) {}
+    private record Event(Application.@Nullable Input input, @Nullable CallFailure failure) {}
 
     private final Write.Consumer consumer;
     private final LogConsumer<String> reader;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final BlockingQueue<Write.Value> results = new LinkedBlockingQueue<>();
     private final Thread thread;
-    private @Nullable String waiting;
+    private Application.@Nullable Input waiting;
 
     ConsumerRun(Log<String> log, Write.Consumer consumer) {
         this.consumer = consumer;
@@ -40,10 +40,9 @@ final class ConsumerRun implements AutoCloseable {
     }
 
     /** Works as {@link Application#consume} says. After a failure the run is over. */
-    @Nullable
-    String next(Write.@Nullable Value result) throws CallFailure, InterruptedException {
+    Application.@Nullable Input next(Write.@Nullable Value result) throws CallFailure, InterruptedException {
         Write.Result answer = result == null ? null : result.result();
-        if (result != null && answer != null && answer.input().equals(waiting)) {
+        if (result != null && answer != null && waiting != null && answer.input().equals(waiting.id())) {
             waiting = null;
             results.add(result);
         }
@@ -61,12 +60,12 @@ final class ConsumerRun implements AutoCloseable {
         try {
             reader.process(this::resultFor);
         } catch (RuntimeException e) {
-            events.add(new Event("", LibraryFailures.of(e)));
+            events.add(new Event(null, LibraryFailures.of(e)));
         }
     }
 
     private Append<String> resultFor(StreamEntry<String> entry) {
-        events.add(new Event(Payload.idOf(entry.value()), null));
+        events.add(new Event(new Application.Input(Payload.idOf(entry.value()), reader.epoch()), null));
         try {
             Write.Value result = results.take();
             return Append.of(Payload.of(result.id())).to(result.streams().toArray(String[]::new));

@@ -153,25 +153,26 @@ public final class LocalApplication implements Application, AutoCloseable {
     }
 
     @Override
-    public @Nullable String consume(Write.Consumer consumer, Write.@Nullable Value result)
+    public @Nullable Input consume(Write.Consumer consumer, Write.@Nullable Value result)
             throws CallFailure, InterruptedException {
         synchronized (consuming) {
             ConsumerRun run = consumerRun;
             if (run == null || !run.isOf(consumer)) {
-                endConsumerRun();
+                stopConsuming();
                 run = new ConsumerRun(log, consumer);
                 consumerRun = run;
             }
             try {
                 return run.next(result);
             } catch (CallFailure e) {
-                endConsumerRun();
+                stopConsuming();
                 throw e;
             }
         }
     }
 
-    private void endConsumerRun() {
+    @Override
+    public void stopConsuming() {
         synchronized (consuming) {
             if (consumerRun != null) {
                 consumerRun.close();
@@ -265,7 +266,7 @@ public final class LocalApplication implements Application, AutoCloseable {
         try (synod) {
             subscriptions.close();
             updates.values().forEach(UpdateRun::close);
-            endConsumerRun();
+            stopConsuming();
             locks.close();
         }
     }

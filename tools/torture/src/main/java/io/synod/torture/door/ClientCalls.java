@@ -57,7 +57,7 @@ final class ClientCalls implements LogCalls {
     }
 
     /** Values travel as bytes, because the values of replicated objects are no text. */
-    private Connection connection() {
+    Connection connection() {
         return new Connection(driver,
                 Stream.concat(endpoints.readers().stream(), endpoints.writers().stream()).distinct()
                         .map(host -> "127.0.0.1:" + host.port()).collect(Collectors.joining(",", "synod://", "")),
@@ -189,7 +189,7 @@ final class ClientCalls implements LogCalls {
     }
 
     /** No fault strikes a driver, so nothing explains a driver that gives no answer. */
-    private CallFailure failure(IOException why) {
+    CallFailure failure(IOException why) {
         Kind kind = !(why instanceof ClientError error) ? Kind.WRONG : switch (error.type()) {
             case CONFLICT -> Kind.CONFLICT;
             case LOG_GONE, OTHER_LOG -> Kind.GONE;

@@ -1,7 +1,9 @@
 package io.synod.torture.door;
 
+import io.synod.model.ClaimCall;
 import io.synod.model.Selection;
 import io.synod.model.Write;
+import io.synod.torture.application.Application;
 import io.synod.torture.application.CallFailure;
 import io.synod.torture.application.Outcome;
 import io.synod.torture.door.user.Door;
@@ -23,6 +25,8 @@ final class ConsumerDoor implements Door {
     private static final long RESTART_MILLIS = 1_500;
     /** A reader's own place is gone at most once after a restore. If it is gone again, so is the consumer's place. */
     private static final int GONE_IN_A_ROW_MAX = 5;
+    /** An owner hands over after about so many results. */
+    private static final int RESULTS_A_TURN = 40;
     private static final String TASK = "a result that a reader finds in the log";
 
     private final User user;
@@ -30,6 +34,7 @@ final class ConsumerDoor implements Door {
     private final AtomicInteger generation;
     private final List<Proofs> readers;
     private Write.@Nullable Value result;
+    private @Nullable Epochs epochs;
     private int goneInARow;
     private long number;
 
@@ -48,15 +53,21 @@ final class ConsumerDoor implements Door {
 
     @Override
     public boolean step() throws IOException, InterruptedException {
-        // A slow reader may rightly lose every race, so a reader that has done its task waits for the others.
-        if (user.proofs.missing().isEmpty() && readers.stream().anyMatch(reader -> !reader.missing().isEmpty())) {
+        // Only the owner gets values, so a reader that has done its task leaves the consumer to the others.
+        if (user.proofs.missing().isEmpty() && (readers.stream().anyMatch(reader -> !reader.missing().isEmpty())
+                || (result != null && User.draw(RESULTS_A_TURN) == 0))) {
+            result = null;
+            host.application().stopConsuming();
+            User.pause(RESTART_MILLIS);
             return false;
         }
         int present = generation.get();
         Write.Consumer consumer = new Write.Consumer("worker-" + present, Selection.of(Writes.JOBS));
         Write.Value given = result;
         result = null;
-        String input;
+        Epochs seen = epochs != null && epochs.consumer.equals(consumer) ? epochs : new Epochs(consumer);
+        epochs = seen;
+        Application.Input input;
         try {
             input = host.application().consume(consumer, given);
         } catch (IOException e) {
@@ -67,11 +78,13 @@ final class ConsumerDoor implements Door {
             return false;
         }
         goneInARow = 0;
-        Write.Value made = Write.Value.of(user.name + "#" + ++number, "results").resultOf(consumer, input);
+        Write.Value made = Write.Value.of(user.name + "#" + ++number, "results").resultOf(consumer, input.id());
         var _ = user.context.history.write(user.name, Write.of(made));
         result = made;
         int round = user.proofs.round();
+        Runnable moved = seen.claimOf(input.epoch()).move();
         user.context.whenRead(made.id(), () -> {
+            moved.run();
             user.tally.add(Count.RESULTS, 1);
             user.proofs.done(TASK, round);
         });
@@ -88,9 +101,36 @@ final class ConsumerDoor implements Door {
         User.pause(RESTART_MILLIS);
     }
 
-    /** The random pause before each result also keeps the faster reader from winning every time. */
     @Override
     public long pauseMillis() {
         return 60;
+    }
+
+    /** Records the claims of one consumer. The library claims again only after its handler has been given a result. */
+    private final class Epochs {
+
+        private final Write.Consumer consumer;
+        private ClaimCall present;
+        private ClaimCall next;
+        private long epoch;
+
+        Epochs(Write.Consumer consumer) {
+            this.consumer = consumer;
+            this.present = user.context.history.ownersOf(consumer).claim(user.name);
+            this.next = user.context.history.ownersOf(consumer).claim(user.name);
+        }
+
+        ClaimCall claimOf(long seen) {
+            if (seen != epoch) {
+                epoch = seen;
+                present = next;
+                next = user.context.history.ownersOf(consumer).claim(user.name);
+                if (seen != 0) {
+                    present.granted(seen);
+                    user.tally.add(Count.HOLDERS, 1);
+                }
+            }
+            return present;
+        }
     }
 }

@@ -49,6 +49,7 @@ public final class Doors implements AutoCloseable {
     private final List<DoorThread> threads = new ArrayList<>();
     private final List<LocalApplication> connections = new ArrayList<>();
     private final AtomicInteger consumerGeneration = new AtomicInteger();
+    private final AtomicInteger clientGeneration = new AtomicInteger();
     private final List<Proofs> consumerReaders = new ArrayList<>();
     private final AtomicReference<Runnable> askLastHolder = new AtomicReference<>(() -> {});
     private final User wholeReader;
@@ -147,6 +148,7 @@ public final class Doors implements AutoCloseable {
         ClientCalls calls = new ClientCalls(driver, context.endpoints);
         add(name + " writes", name, user -> new WriteDoor(user, new LibraryWrites(() -> calls, false)));
         addLibraryReaders(name, name, applications++, () -> calls);
+        add(name + " consumer", name + "-consumer", user -> new ClientConsumerDoor(user, calls, clientGeneration));
     }
 
     private void addLibraryReaders(String kind, String name, int turn, LogHost host) {
