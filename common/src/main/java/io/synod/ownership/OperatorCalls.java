@@ -34,7 +34,6 @@ public final class OperatorCalls {
     public static ConsumerCall skip(LogPosition value) {
         return (seen, hasWritten) -> {
             ConsumerState state = seen.state();
-            ConsumerFault fault = state.fault();
             if (state.hasParked(value)) {
                 return seen.command(new ConsumerCommand.Unpark(0, value));
             }
@@ -44,12 +43,17 @@ public final class OperatorCalls {
             if (!state.exists()) {
                 return missing(seen);
             }
-            if (fault == null || !fault.position().equals(value) || value.isBefore(state.position())) {
+            if (isElsewhere(state, value)) {
                 return seen.refusal(ProblemType.CONFLICT, "is not stuck at " + value + ", and has not parked it");
             }
             return seen.command(new ConsumerCommand.Skip(value),
                     seen.moveTo(new LogPosition(value.instance(), value.index() + 1), 0));
         };
+    }
+
+    private static boolean isElsewhere(ConsumerState state, LogPosition value) {
+        ConsumerFault fault = state.fault();
+        return fault == null || !fault.position().equals(value) || value.isBefore(state.position());
     }
 
     /** Has the owner try a parked value again, or all of them for {@link LogPosition#NOWHERE}. */

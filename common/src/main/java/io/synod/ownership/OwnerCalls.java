@@ -32,7 +32,7 @@ public final class OwnerCalls {
                 return seen.noRoom();
             }
             if (owner != null && owner.name().equals(name) && state.isOwnedAt(owner.epoch())) {
-                if (isFenced(state) && owner.leaseMillis() == leaseMillis) {
+                if (!lacksFence(state) && owner.leaseMillis() == leaseMillis) {
                     return hasWritten ? new ConsumerCall.Done()
                             : seen.command(new ConsumerCommand.Renew(state.epoch(), state.fault()));
                 }
@@ -50,8 +50,8 @@ public final class OwnerCalls {
         };
     }
 
-    private static boolean isFenced(ConsumerState state) {
-        return state.fence() == state.epoch();
+    private static boolean lacksFence(ConsumerState state) {
+        return state.fence() != state.epoch();
     }
 
     /** Begins the lease anew. That also succeeds after the lease's end, as long as nobody has taken the consumer. */

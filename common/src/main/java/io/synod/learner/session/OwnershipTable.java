@@ -98,7 +98,7 @@ public final class OwnershipTable {
                 }
             }
             case ConsumerCommand.Expire(long revision) -> {
-                if (isUnchanged(entry, revision)) {
+                if (!hasChanged(entry, revision)) {
                     entry.setOwner(null);
                 }
             }
@@ -120,12 +120,12 @@ public final class OwnershipTable {
         }
     }
 
-    private static boolean isUnchanged(Ownership entry, long revision) {
-        return entry.revision == revision;
+    private static boolean hasChanged(Ownership entry, long revision) {
+        return entry.revision != revision;
     }
 
     private void claim(Ownership entry, ConsumerCommand.Claim claim, long millis) {
-        if (isUnchanged(entry, claim.revision())) {
+        if (!hasChanged(entry, claim.revision())) {
             if (entry.generation == 0) {
                 reset(entry, true, millis);
             }

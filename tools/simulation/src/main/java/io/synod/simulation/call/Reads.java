@@ -3,7 +3,9 @@ package io.synod.simulation.call;
 import io.synod.model.History;
 import io.synod.model.Read;
 import io.synod.model.Selection;
+import io.synod.model.Write;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.ReadFence;
 import io.synod.node.reading.BinaryPages;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -12,6 +14,7 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.simulation.learner.Answer;
 import io.synod.simulation.learner.HostedLearner;
+import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.learner.Pages;
 import io.synod.simulation.learner.Refusal;
 import io.synod.simulation.world.ClusterListener;
@@ -30,7 +33,7 @@ public final class Reads implements ClusterListener {
     private static final int PAGE_VALUES_MAX = 100;
 
     /** A value of the history that a reader has got. */
-    record Entry(LogPosition position, String id) {}
+    public record Entry(LogPosition position, String id) {}
 
     /**
      * The selected values from one place up to, and without, another.
@@ -41,7 +44,7 @@ public final class Reads implements ClusterListener {
      * @param hasOmittedErased whether the learner says that it has left out an erased value
      * @param mayPassErasure whether the learner says that earlier pages may have values that are erased by now
      */
-    record Page(LogId log, LogPosition from, LogPosition next, List<Entry> entries,
+    public record Page(LogId log, LogPosition from, LogPosition next, List<Entry> entries,
             NavigableMap<LogPosition, List<String>> erased,
             long delivered, long beginning, boolean hasOmittedErased, boolean mayPassErasure) {
 
@@ -74,22 +77,37 @@ public final class Reads implements ClusterListener {
      */
     void read(ClientHost host, int learner, Selection selection, @Nullable Position from, boolean isLinearizable,
             Consumer<Answer<Page>> then) {
+        read(host, learner, selection, from, isLinearizable,
+                service -> page(service, selection, from, isLinearizable ? service.log().last() : -1), then);
+    }
+
+    /** Reads one page for the owner of a consumer, or for the epoch 0 as any reader. */
+    public void readAsOwner(ClientHost host, int learner, Write.Consumer consumer, long epoch, @Nullable Position from,
+            Consumer<Answer<Page>> then) {
+        read(host, learner, consumer.inputs(), from, false, service -> {
+            Page page = page(service, consumer.inputs(), from, -1);
+            new ReadFence(service.log(), consumer.name(), epoch).admitDelivered();
+            return page;
+        }, then);
+    }
+
+    private void read(ClientHost host, int learner, Selection selection, @Nullable Position from,
+            boolean isLinearizable, LearnerHttp.Request<Page> request, Consumer<Answer<Page>> then) {
         Read read = history.read("a reader at " + host.host() + " of learner " + learner, selection);
         if (from != null) {
             read.naming(from.log().toString());
         }
-        learners.call(host.host(), learner, isLinearizable,
-                service -> page(service, selection, from, isLinearizable ? service.log().last() : -1), answer -> {
-                    if (answer instanceof Answer.Ok<Page>(Page page)) {
-                        record(read, page, isLinearizable);
-                    }
-                    host.after(0, () -> {
-                        if (answer instanceof Answer.Ok<Page>(Page page)) {
-                            host.calls().onRead(page.log, Math.min(page.next.instance(), page.delivered + 1));
-                        }
-                        then.accept(answer);
-                    });
-                });
+        learners.call(host.host(), learner, isLinearizable, request, answer -> {
+            if (answer instanceof Answer.Ok<Page>(Page page)) {
+                record(read, page, isLinearizable);
+            }
+            host.after(0, () -> {
+                if (answer instanceof Answer.Ok<Page>(Page page)) {
+                    host.calls().onRead(page.log, Math.min(page.next.instance(), page.delivered + 1));
+                }
+                then.accept(answer);
+            });
+        });
     }
 
     /** Reads all that each running learner has, so that the history can tell what the cluster has lost. */

@@ -51,7 +51,7 @@ public final class Writes implements ClusterListener {
     }
 
     /** Returns an id that no other value and no key of the run has. */
-    String newId() {
+    public String newId() {
         return Long.toString(++lastId);
     }
 

@@ -165,6 +165,8 @@ final class LearnerMirror {
         }
         Map<String, LogPosition> kept = new TreeMap<>();
         LogState.of(snapshot).consumers().forEach(consumer -> kept.put(consumer.name(), consumer.position()));
+        // An owned consumer is listed before it has stored a position.
+        kept.values().removeIf(LogPosition::isNowhere);
         Map<String, LogPosition> expected = new TreeMap<>(log.consumers(snapshot.instance()));
         checks.that(kept.equals(expected), "T11", "learner %d has the consumers %s after instance %d; the log says %s",
                 id, kept, snapshot.instance(), expected);

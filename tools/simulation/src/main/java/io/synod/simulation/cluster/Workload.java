@@ -26,10 +26,14 @@ import io.synod.simulation.call.Writes;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.fault.Outages;
+import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.learner.SessionChannels;
 import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
+import io.synod.simulation.owner.LastOwners;
+import io.synod.simulation.owner.OwnedConsumer;
+import io.synod.simulation.owner.OwnershipCheck;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.user.User;
 import io.synod.simulation.world.ClusterListener;
@@ -62,6 +66,7 @@ public final class Workload implements ClusterListener {
     private final AppendMaker appends;
     private final List<ClientHost> clients = new ArrayList<>();
     private final List<User> users = new ArrayList<>();
+    private final @Nullable OwnedConsumer owned;
 
     /** @param cluster has its checker and its learners' stores, and may lack everything else yet */
     Workload(Options options, Roles roles, Cluster cluster, EventQueue events, SeededRandom random, Checks checks,
@@ -83,6 +88,15 @@ public final class Workload implements ClusterListener {
         this.appends = new AppendMaker(options.load().streams(), random.fork("appends"), writes, cluster.checker());
         this.reads = new Reads(history, learners);
         List.of(writes, reads, new LogWitness(history), channels, this).forEach(cluster::listen);
+        if (options.mix() == Mix.OWNERS) {
+            LearnerHttp http = cluster.learnerStores().http();
+            OwnershipCheck check =
+                    new OwnershipCheck(events, http, cluster.checker(), options.faults().clockDrift(), checks);
+            cluster.listen(check);
+            this.owned = new OwnedConsumer(history, http, reads, writes, check, faults, trace);
+        } else {
+            this.owned = null;
+        }
     }
 
     /** Puts applications on the host of the next client. */
@@ -92,6 +106,9 @@ public final class Workload implements ClusterListener {
         User user = new User(client, options.load(), events, random.fork("user"), writes, values, appends);
         users.add(user);
         client.add(user);
+        if (owned != null) {
+            owned.install(client, random.fork("owners"));
+        }
         if (options.load().streams() > 0) {
             client.add(new StreamReader(client, reads, random.fork("reader")));
             SeededRandom ofUpdates = random.fork("updates");
@@ -127,6 +144,15 @@ public final class Workload implements ClusterListener {
                 .map(consumer -> new LastConsumer(clients.get(own.between(0, clients.size() - 1)), consumer, shared,
                         reads, writes, cluster.checker(), own.fork(consumer.name())))
                 .toList();
+    }
+
+    /** Returns what says which step the last owners of a consumer have yet to take, although a learner works. */
+    public Supplier<@Nullable String> probeOwners() {
+        if (owned == null || cluster.checker().level() < Levels.OWNERSHIP) {
+            return () -> null;
+        }
+        LastOwners last = new LastOwners(owned, clients.getFirst(), random.fork("last owners"));
+        return () -> cluster.liveness().anyLearnerDelivers() ? last.obstacle() : null;
     }
 
     /** Returns what says which connection by URL has yet to get a new value decided, although a learner works. */

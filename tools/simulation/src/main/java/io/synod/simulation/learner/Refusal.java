@@ -20,6 +20,11 @@ public final class Refusal extends RuntimeException {
         /** Retention has dropped the instance. */
         GONE,
         OTHER_LOG,
+        /** Another owner has the consumer. */
+        OWNED,
+        /** The caller's epoch has ended. */
+        FENCED,
+        NOT_UPGRADED,
         NOT_FOUND,
         /** The learner has no disk. */
         NO_STORE,
@@ -43,6 +48,9 @@ public final class Refusal extends RuntimeException {
                 case GONE -> Reason.GONE;
                 case DAMAGED -> Reason.DAMAGED;
                 case OTHER_LOG -> Reason.OTHER_LOG;
+                case OWNED -> Reason.OWNED;
+                case FENCED -> Reason.FENCED;
+                case NOT_UPGRADED -> Reason.NOT_UPGRADED;
                 case NO_CHECKPOINT -> Reason.NOT_FOUND;
                 case NO_STORE -> Reason.NO_STORE;
                 default -> Reason.UNAVAILABLE;

@@ -197,6 +197,12 @@ public final class SessionChannels implements ClusterListener {
                 case RelayOutput.Reported reported -> channel.report(reported);
                 case RelayOutput.ReplayNeeded needed -> channel.replay(needed);
             }
+        } else if (output instanceof RelayOutput own) {
+            // The service has a session of its own, for the calls about consumers.
+            HostedLearner service = http.running(host.id());
+            if (service != null) {
+                service.scheduler().inside(() -> service.part().outputs().accept(own));
+            }
         }
     }
 }

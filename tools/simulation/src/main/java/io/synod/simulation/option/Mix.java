@@ -34,6 +34,8 @@ public enum Mix {
      * All operations in every run: changes of members, rejoins, recoveries, restores, an upgrade, exclusions and reads.
      */
     OPERATIONS,
+    /** Runs of several other mixes with streams, in which processes contend for a consumer, and operators reset it. */
+    OWNERS,
     /**
      * All acceptors lose their stores, again and again, and another log continues from what learners have; all else as
      * in the broad mix.

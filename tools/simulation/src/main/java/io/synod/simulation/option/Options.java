@@ -37,8 +37,13 @@ public record Options(
     public static Options draw(long seed, Mix mix) {
         SeededRandom random = new SeededRandom(seed).fork("options").fork(mix.name());
         if (mix == Mix.CONNECTIONS) {
-            return draw(seed, random.pick(Mix.BROAD, Mix.ELECTIONS, Mix.ERASURES, Mix.ERASURES, Mix.OPERATIONS,
-                    Mix.RECOVERIES, Mix.SNAPSHOTS, Mix.STREAMS)).withConnections();
+            Options other = draw(seed, random.pick(Mix.BROAD, Mix.ELECTIONS, Mix.ERASURES, Mix.ERASURES, Mix.OPERATIONS,
+                    Mix.RECOVERIES, Mix.SNAPSHOTS, Mix.STREAMS));
+            return other.as(mix, other.members.atNewestLevel());
+        }
+        if (mix == Mix.OWNERS) {
+            Options other = draw(seed, random.pick(Mix.ERASURES, Mix.SNAPSHOTS, Mix.STREAMS, Mix.STREAMS, Mix.STREAMS));
+            return other.as(mix, other.members);
         }
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
         long faultyNanos = (mix == Mix.BROAD || mix == Mix.RECOVERIES) && random.chance(0.03) ? 240 * SECOND
@@ -68,9 +73,9 @@ public record Options(
                 ApplicationOptions.draw(random.fork("applications"), mix));
     }
 
-    private Options withConnections() {
-        return new Options(seed, Mix.CONNECTIONS, faultyNanos, cluster, network, disk, faults, learnerFaults, load,
-                members.atNewestLevel(), applications);
+    private Options as(Mix own, MemberOptions ownMembers) {
+        return new Options(seed, own, faultyNanos, cluster, network, disk, faults, learnerFaults, load,
+                ownMembers, applications);
     }
 
     /** Returns the options as text for a reader. */

@@ -5,6 +5,7 @@ import io.synod.learner.output.ValueRun;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.reference.SubmittedValues.Position;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class LogMirror {
     private final List<List<ReferenceSessions.Delivery>> deliveries = new ArrayList<>();
     /** The consumers after each instance. */
     private final List<Map<String, LogPosition>> consumers = new ArrayList<>();
+    private final List<List<SubmittedAppends.Turn>> turns = new ArrayList<>();
 
     public LogMirror(Quorums quorums, Checks checks) {
         this.decided = new DecidedLog(quorums, checks);
@@ -41,6 +43,7 @@ public final class LogMirror {
         sessions = new ReferenceSessions(checks);
         deliveries.clear();
         consumers.clear();
+        turns.clear();
         appends.continueAfter(0);
         erasures.continueAfter(0, Set.of());
         erasedBytes.forgetAll();
@@ -52,6 +55,7 @@ public final class LogMirror {
         submitted.continueAfter(last);
         deliveries.subList((int) last, deliveries.size()).clear();
         consumers.subList((int) last, consumers.size()).clear();
+        turns.subList((int) last, turns.size()).clear();
         appends.continueAfter(last);
         sessions = new ReferenceSessions(checks);
         for (long instance = 1; instance <= last; instance++) {
@@ -133,6 +137,12 @@ public final class LogMirror {
         return consumers.get((int) instance - 1);
     }
 
+    /** The appends that hold in an instance; all instances up to it must be decided. */
+    public List<AtomicAppend> held(long instance) {
+        return turns.get((int) instance - 1).stream().filter(turn -> turn.verdict() == SubmittedAppends.Verdict.HELD)
+                .map(SubmittedAppends.Turn::append).toList();
+    }
+
     /** What an instance delivers; all instances up to it must be decided. */
     List<ReferenceSessions.Delivery> deliveries(long instance) {
         return deliveries.get((int) instance - 1);
@@ -146,6 +156,7 @@ public final class LogMirror {
             deliveries.add(next);
             erasures.decided(instance, decided.decided(instance), next, sessions);
             consumers.add(sessions.streams().consumers());
+            turns.add(List.copyOf(sessions.turns()));
             sessions.turns().forEach(appends::turned);
             for (int index = 0; index < next.size(); index++) {
                 ReferenceSessions.Delivery delivery = next.get(index);

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges appends by every stream that the log ever had, without a bound (rules T1, T5, T7 and T8). It keeps no table
- * and no floor: what learners may have forgotten is worked out for each condition, and can only make it fail.
+ * Judges appends by every stream that the log ever had, without a bound (rules T1, T5, T7, T8 and W2). It keeps no
+ * table and no floor: what learners may have forgotten is worked out for each condition, and can only make it fail.
  */
 public final class ReferenceStreams {
 
@@ -28,6 +28,8 @@ public final class ReferenceStreams {
 
     private final Set<AtomicAppend.Condition> failed = new HashSet<>();
     private Map<String, LogPosition> consumers = Map.of();
+    /** By consumer, the epoch that a move must carry. */
+    private final Map<String, Long> fences = new HashMap<>();
 
     /** Where the log's first append had its turn. Learners know nothing of streams before it. */
     private @Nullable LogPosition begin;
@@ -106,11 +108,13 @@ public final class ReferenceStreams {
     private Verdict move(List<AtomicAppend.Move> moves) {
         Map<String, LogPosition> moved = new HashMap<>(consumers);
         for (AtomicAppend.Move move : moves) {
-            if (!consumers.getOrDefault(move.consumer(), LogPosition.NOWHERE).equals(move.from())) {
+            if (!consumers.getOrDefault(move.consumer(), LogPosition.NOWHERE).equals(move.from())
+                    || fences.getOrDefault(move.consumer(), 0L) != move.fromEpoch()) {
                 return Verdict.CONSUMER_ELSEWHERE;
             }
             moved.put(move.consumer(), move.to());
         }
+        moves.forEach(move -> fences.put(move.consumer(), move.toEpoch()));
         moved.values().removeIf(LogPosition::isNowhere);
         consumers = Map.copyOf(moved);
         return Verdict.HELD;

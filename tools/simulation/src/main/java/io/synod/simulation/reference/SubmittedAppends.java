@@ -62,6 +62,10 @@ public final class SubmittedAppends {
         Turn(Bytes submitted, long instance, Verdict verdict, LogPosition position) {
             this(submitted, instance, verdict, position, false);
         }
+
+        AtomicAppend append() {
+            return Objects.requireNonNull(AtomicAppend.read(submitted));
+        }
     }
 
     private record Meaning(Bytes value, Set<String> streams, Map<String, String> headers) {}
@@ -111,6 +115,7 @@ public final class SubmittedAppends {
     private final Map<Verdict, Long> told = new EnumMap<>(Verdict.class);
     private final Set<Bytes> takenKeys = new HashSet<>();
     private final Set<Bytes> forgottenKeys = new HashSet<>();
+    private Predicate<AtomicAppend> isOfLearner = _ -> false;
     private long values;
 
     SubmittedAppends(Checks checks) {
@@ -165,8 +170,16 @@ public final class SubmittedAppends {
         return attempt;
     }
 
+    /** Says which appends learners submit by themselves. The caller checks those. */
+    public void expectOfLearners(Predicate<AtomicAppend> expected) {
+        isOfLearner = expected;
+    }
+
     void turned(Turn turn) {
         Attempt attempt = byBytes.get(turn.submitted);
+        if (attempt == null && isOfLearner.test(turn.append())) {
+            return;
+        }
         if (attempt == null) {
             throw RunFailure.safety("S8", "instance %d has an append that nobody submitted", turn.instance);
         }

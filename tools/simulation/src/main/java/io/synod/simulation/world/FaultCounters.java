@@ -49,6 +49,8 @@ public final class FaultCounters {
     public final FormerLogCounters formerLogs = new FormerLogCounters();
     /** How often each kind of thing has happened to connections by URL. */
     public final Map<String, Long> connections = new TreeMap<>();
+    /** How often each kind of thing has happened to the owners of a consumer. */
+    public final Map<String, Long> owners = new TreeMap<>();
     public final ErasureCounters erasures = new ErasureCounters();
 
     /** All of them together. */
@@ -102,6 +104,7 @@ public final class FaultCounters {
         mistakes += other.mistakes;
         formerLogs.add(other.formerLogs);
         other.connections.forEach((what, count) -> connections.merge(what, count, Long::sum));
+        other.owners.forEach((what, count) -> owners.merge(what, count, Long::sum));
         erasures.add(other.erasures);
     }
 
@@ -122,6 +125,7 @@ public final class FaultCounters {
                 + handOvers + " hand-overs, " + upgrades + " upgrades, " + mistakes + " mistakes of operators"
                 + (formerLogs.members == 0 ? "" : "; " + formerLogs)
                 + (connections.isEmpty() ? "" : "; connections: " + connections)
+                + (owners.isEmpty() ? "" : "; owners: " + owners)
                 + (erasures.passes == 0 ? "" : "; " + erasures);
     }
 }

@@ -1,0 +1,76 @@
+package io.synod.simulation.owner;
+
+import io.synod.learner.session.ConsumerState;
+import io.synod.ownership.ConsumerCall;
+import io.synod.ownership.OperatorCalls;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.ConsumerFault;
+import io.synod.simulation.call.Application;
+import io.synod.simulation.call.ClientHost;
+import io.synod.simulation.call.Position;
+import io.synod.simulation.learner.HostedLearner;
+import io.synod.simulation.random.SeededRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Resets and deletes the owned consumer at random moments, skips its values, and has parked values tried again. */
+final class ConsumerOperator implements Application {
+
+    private final OwnedConsumer consumer;
+    private final ClientHost host;
+    private final SeededRandom random;
+    private final long nanosMean;
+    private boolean isResting;
+
+    ConsumerOperator(OwnedConsumer consumer, ClientHost host, SeededRandom random) {
+        this.consumer = consumer;
+        this.host = host;
+        this.random = random;
+        this.nanosMean = random.logBetween(OwnedConsumer.SECOND / 4, 2 * OwnedConsumer.SECOND);
+    }
+
+    @Override
+    public void started() {
+        host.after(1 + random.exponential(nanosMean), () -> {
+            if (!isResting) {
+                act();
+                started();
+            }
+        });
+    }
+
+    private void act() {
+        switch (random.between(0, 15)) {
+            case 0 -> consumer.operate(host, random, "deleted", _ -> OperatorCalls.reset(LogPosition.NOWHERE),
+                    consumer.history.reset());
+            case 1, 2 -> consumer.reset(host, random, random.logBetween(1, 500));
+            case 3, 4, 5, 6 ->
+                    consumer.operate(host, random, "retried", _ -> OperatorCalls.retry(LogPosition.NOWHERE), () -> {});
+            default -> consumer.operate(host, random, "skipped", this::skip, () -> {});
+        }
+    }
+
+    /** If the consumer is not stuck, the operator names a parked value, or one that must not be skipped. */
+    private ConsumerCall skip(HostedLearner service) {
+        ConsumerState state = service.learner().logState().consumer(OwnedConsumer.CONSUMER.name());
+        ConsumerFault fault = state.fault();
+        if (fault != null) {
+            consumer.history.skip(Position.inHistory(fault.position()));
+            return OperatorCalls.skip(fault.position());
+        }
+        return OperatorCalls.skip(state.parked().size() > 1 ? state.parked().getFirst().fault().position()
+                : new LogPosition(service.log().last(), Short.MAX_VALUE));
+    }
+
+    @Override
+    public void down() {}
+
+    @Override
+    public void rest() {
+        isResting = true;
+    }
+
+    @Override
+    public @Nullable String openCalls() {
+        return null;
+    }
+}

@@ -1,0 +1,146 @@
+package io.synod.simulation.owner;
+
+import io.synod.answer.ConsumerOwnership;
+import io.synod.internal.read.ConsumerClient;
+import io.synod.internal.read.ConsumerReply;
+import io.synod.internal.read.learner.ConsumerAction;
+import io.synod.internal.read.learner.ConsumerMessages;
+import io.synod.internal.read.learner.ConsumerView;
+import io.synod.model.History;
+import io.synod.model.Owners;
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import io.synod.node.learner.call.ConsumerCalls;
+import io.synod.node.reading.StreamChecks;
+import io.synod.ownership.ConsumerCall;
+import io.synod.ownership.OperatorCalls;
+import io.synod.ownership.OwnerCalls;
+import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
+import io.synod.simulation.call.ClientHost;
+import io.synod.simulation.call.Payload;
+import io.synod.simulation.call.Reads;
+import io.synod.simulation.call.Writes;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.learner.HostedLearner;
+import io.synod.simulation.learner.LearnerHttp;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.simulation.world.FaultCounters;
+import io.synod.simulation.world.Trace;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The consumer that has owners in a run, and what its processes and operators share. */
+public final class OwnedConsumer {
+
+    static final Write.Consumer CONSUMER = new Write.Consumer("owned", Selection.of("s1*"));
+    static final long SECOND = 1_000_000_000L;
+    private static final long ANSWER_NANOS = ConsumerClient.ANSWER_MAX.toNanos();
+
+    final Owners history;
+    final Reads reads;
+    final Writes writes;
+    final OwnershipCheck check;
+    /** The runs that were granted an epoch, and have not ended. */
+    final Set<OwnerRun> holders = new LinkedHashSet<>();
+    private final LearnerHttp http;
+    private final FaultCounters faults;
+    private final Trace trace;
+    private int names;
+
+    public OwnedConsumer(History history, LearnerHttp http, Reads reads, Writes writes, OwnershipCheck check,
+            FaultCounters faults, Trace trace) {
+        this.history = history.ownersOf(CONSUMER);
+        this.http = http;
+        this.reads = reads;
+        this.writes = writes;
+        this.check = check;
+        this.faults = faults;
+        this.trace = trace;
+    }
+
+    /** Puts two instances of the application on a client's host, and on the first host an operator. */
+    public void install(ClientHost host, SeededRandom random) {
+        host.add(new OwnerProcess(this, host, random.fork("first")));
+        host.add(new OwnerProcess(this, host, random.fork("second")));
+        if (host.host().id() == 0) {
+            host.add(new ConsumerOperator(this, host, random.fork("operator")));
+        }
+    }
+
+    String newName() {
+        return "owner-" + ++names;
+    }
+
+    void count(Object who, String what) {
+        faults.owners.merge(what, 1L, Long::sum);
+        trace.record(who + ": " + what);
+    }
+
+    static int anyLearner(ClientHost host, SeededRandom random) {
+        List<Integer> learners = host.learners();
+        return learners.get(random.between(0, learners.size() - 1));
+    }
+
+    /** Makes an owner's call. The reply comes outside the rounds of the host. */
+    void call(ClientHost host, int learner, ConsumerAction action, long timeoutNanos, Consumer<ConsumerReply> then) {
+        http.call(host.host(), learner, timeoutNanos, service -> ConsumerMessages.viewOf(run(service, action)),
+                answer -> then.accept(switch (answer) {
+                    case Answer.Ok<ConsumerView> ok -> new ConsumerReply.Done(ok.value());
+                    case Answer.Failed<ConsumerView> failed -> switch (failed.reason()) {
+                        case OWNED -> new ConsumerReply.Owned(failed.detail());
+                        case FENCED -> new ConsumerReply.Fenced(failed.detail());
+                        case NOT_UPGRADED -> new ConsumerReply.Unsupported(failed.detail());
+                        default -> new ConsumerReply.Unanswered(failed.detail());
+                    };
+                }));
+    }
+
+    private static ConsumerOwnership run(HostedLearner service, ConsumerAction action) throws InterruptedException {
+        ConsumerCalls calls = service.part().consumerCalls();
+        String name = CONSUMER.name();
+        return switch (action) {
+            case ConsumerAction.Claim claim -> calls.claim(name, claim.owner(), claim.leaseMillis());
+            case ConsumerAction.Renew renew -> calls.run(name, OwnerCalls.renew(renew.epoch(), renew.fault()));
+            case ConsumerAction.Release release ->
+                    calls.run(name, OwnerCalls.release(release.owner(), 0, release.fault()));
+            case ConsumerAction.Park park -> calls.run(name, OwnerCalls.park(park.epoch(), park.fault()));
+            case ConsumerAction.Unpark unpark -> calls.run(name, OwnerCalls.unpark(unpark.epoch(), unpark.value()));
+            default -> throw new IllegalArgumentException("no owner makes the call " + action);
+        };
+    }
+
+    /** Makes the operator's call that a request chooses at some learner, and runs an action if it succeeds. */
+    void operate(ClientHost host, SeededRandom random, String what, LearnerHttp.Request<ConsumerCall> choice,
+            Runnable succeeded) {
+        http.call(host.host(), anyLearner(host, random), ANSWER_NANOS, service -> {
+            new StreamChecks(service.part()).awaitPresent();
+            return service.part().consumerCalls().run(CONSUMER.name(), choice.at(service));
+        }, answer -> {
+            if (answer instanceof Answer.Ok<ConsumerOwnership>) {
+                count("an operator", what);
+                succeeded.run();
+            }
+        });
+    }
+
+    /** Resets the consumer to a number of instances before the end of the log, as far as those are retained. */
+    void reset(ClientHost host, SeededRandom random, long instances) {
+        operate(host, random, "reset", service -> OperatorCalls.reset(
+                LogPosition.atStartOf(Math.max(service.log().first(), service.log().last() + 1 - instances))),
+                history.reset());
+    }
+
+    /** Returns an append of some moves and one new value. */
+    Writes.Append withValue(String stream, List<AtomicAppend.Move> moves, LogId log) {
+        String id = writes.newId();
+        AtomicAppend.Value value = new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Payload.of(id, 0));
+        return new Writes.Append(AtomicAppend.of(false, List.of(value), moves, List.of()), null, log,
+                Write.of(Write.Value.of(id, stream)));
+    }
+}
