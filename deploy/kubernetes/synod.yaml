@@ -317,7 +317,7 @@ spec:
               weight: 100
       containers:
         - name: client
-          image: "synod-client:0.4.0"
+          image: "synod-client:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -426,7 +426,7 @@ spec:
               topologyKey: kubernetes.io/hostname
       containers:
         - name: acceptor
-          image: "synod-acceptor:0.4.0"
+          image: "synod-acceptor:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -547,7 +547,7 @@ spec:
               weight: 100
       containers:
         - name: learner
-          image: "synod-learner:0.4.0"
+          image: "synod-learner:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -668,7 +668,7 @@ spec:
               weight: 100
       containers:
         - name: proposer
-          image: "synod-proposer:0.4.0"
+          image: "synod-proposer:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -815,7 +815,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: secrets
-          image: "synod-learner:0.4.0"
+          image: "synod-learner:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
