@@ -13,8 +13,8 @@ public record ConsumerFailure(
         @JsonDoc("The type of the error") @Nullable String error,
         @JsonDoc("The error's message. Learners hold it only in memory, so it may be absent") @Nullable String message,
         int attempts,
-        @JsonDoc(value = "The log's time at the first report", keywords = "'format':'date-time'")
-        @Nullable String since) {
+        @JsonDoc(value = "The log's time at the first report",
+                keywords = "'format':'date-time'") @Nullable String since) {
 
     /** Returns this failure with other texts in the two places that not every caller may see. */
     public ConsumerFailure with(@Nullable String shownStream, @Nullable String shownMessage) {

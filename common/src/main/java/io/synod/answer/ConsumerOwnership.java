@@ -17,8 +17,8 @@ public record ConsumerOwnership(
         @JsonDoc("Where the generation began; absent for the earliest value") @Nullable String origin,
         @JsonDoc("The last value that an operator has skipped in this generation") @Nullable String skipped,
         @Nullable ConsumerFailure failure,
-        @JsonDoc("Oldest first. The answer to renew, park or unpark lists only those that are due")
-        List<ParkedValue> parked) {
+        @JsonDoc("Oldest first. The answer to renew, park or unpark lists only those that are"
+                + " due") List<ParkedValue> parked) {
 
     /** A reference to a value that a consumer has passed without handling it. */
     @JsonDoc(name = "ParkedValue", value = "A value that the consumer has passed without handling it")

@@ -120,7 +120,8 @@ class GuardedLearnerTests {
             String[] parts = call.split(" ");
             if (!parts[0].equals("GET") && !call.equals("POST /api/tickets") && !call.equals("POST /peer/streams")) {
                 writes++;
-                boolean submit = call.equals("POST /api/values") || call.equals("POST /api/appends");
+                boolean submit = call.equals("POST /api/values") || call.equals("POST /api/appends")
+                        || call.startsWith("POST /api/consumers/");
                 assertThat(status(parts[0], parts[1], submit ? READER : SUBMITTER)).as(call).isEqualTo(403);
                 HttpResponse<String> answer = call(parts[0], parts[1], submit ? SUBMITTER : OPERATOR);
                 assertThat(answer.body()).as(call).doesNotContain("role-too-small", "no-token", "wrong-token");

@@ -61,8 +61,8 @@ public final class JsonSchemas {
             @JsonDoc(value = "Where the consumer must be; null if it must not exist",
                     keywords = POSITION) @Nullable String from,
             @JsonDoc(value = "Where it reads on; null deletes it", keywords = POSITION) @Nullable String to,
-            @JsonDoc("The epoch of the mover's claim; needed while the consumer has an owner") @OmitsNull
-            @Nullable Long epoch) {}
+            @JsonDoc("The epoch of the mover's claim; needed while the consumer has an"
+                    + " owner") @OmitsNull @Nullable Long epoch) {}
 
     /** A line of {@link ReadApi#VALUES}. */
     @JsonDoc(name = "StreamLine", value = "A line that is not empty", oneOf = {DeliveredValue.class, LastLine.class})
