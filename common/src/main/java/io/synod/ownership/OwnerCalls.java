@@ -105,14 +105,18 @@ public final class OwnerCalls {
         };
     }
 
-    /** Takes the fence off a consumer whose lease has ended, so that a client without epochs can move it. */
+    /** Takes the fence off a consumer whose lease or epoch has ended, so that a client without epochs can move it. */
     public static ConsumerCall expire() {
         return (seen, hasWritten) -> {
-            if (seen.isLeased() || seen.state().fence() == 0) {
+            ConsumerState state = seen.state();
+            if (state.fence() == 0) {
                 return new ConsumerCall.Done();
             }
-            return seen.state().owner() == null ? seen.fenceBy(0)
-                    : seen.command(new ConsumerCommand.Expire(seen.state().revision()));
+            if (!state.isOwnedAt(state.epoch())) {
+                return seen.fenceBy(0);
+            }
+            return seen.isLeased() ? new ConsumerCall.Done()
+                    : seen.command(new ConsumerCommand.Expire(state.revision()));
         };
     }
 }

@@ -217,6 +217,23 @@ class OwnershipRulesTests {
     }
 
     @Test
+    void w5AMoveWithoutAnEpochResetsAnOwnedConsumerOnlyBackwards() {
+        for (LogPosition target : List.of(at(1), NOWHERE)) {
+            long epoch = log.claim("a");
+            log.move(at(2), epoch);
+            assertThat(List.of(new Move("c", at(2), at(3)), new Move("c", at(2), at(2)), new Move("c", at(3), target),
+                    new Move("c", at(2), target, epoch - 1))).noneMatch(move -> log.decide(appendOf(move)));
+            assertThat(log.seen().isOwnedAt(epoch)).isTrue();
+
+            assertThat(log.move(target, 0)).isFalse();
+            log.succeed(OwnerCalls.expire());
+            assertThat(log.move(target, 0)).isTrue();
+            assertThat(log.seen().generation()).isGreaterThan(epoch);
+            assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+        }
+    }
+
+    @Test
     void w6ASkipPassesOnlyTheValueAtWhichTheConsumerIsStuck() {
         long epoch = log.claim("a");
         long generation = log.seen().generation();

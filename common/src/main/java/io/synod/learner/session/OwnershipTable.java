@@ -120,6 +120,20 @@ public final class OwnershipTable {
         }
     }
 
+    /**
+     * Ends the epoch of an owner whose consumer a failed append has tried to set back or delete without an epoch (rule
+     * W5). No reader moves backwards, so that was an operator, and its next attempt may succeed.
+     */
+    void onFailed(AtomicAppend append, long millis) {
+        for (AtomicAppend.Move move : append.moves()) {
+            Ownership entry = entries.get(move.consumer());
+            if (entry != null && entry.isOwnedAt(entry.fence) && !move.hasEpoch() && move.from().equals(entry.position)
+                    && move.to().isBefore(move.from())) {
+                raiseEpoch(entry, millis);
+            }
+        }
+    }
+
     private static boolean hasChanged(Ownership entry, long revision) {
         return entry.revision != revision;
     }

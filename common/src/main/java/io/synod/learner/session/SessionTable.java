@@ -332,6 +332,8 @@ public final class SessionTable implements OpenSessions.Turns {
         }
         if (rules.moves(holds) && !append.moves().isEmpty()) {
             table.move(append, LogEntry.Timestamp.of(applied), level);
+        } else if (!append.moves().isEmpty()) {
+            table.ownerships().onFailed(append, LogEntry.Timestamp.of(applied));
         }
         int count = holds ? rules.valuesDelivered(append.values().size(), limits.windowMax()) : 0;
         append.values().subList(0, count)

@@ -300,7 +300,8 @@ class OwnedConsumersTests {
         claim.move(null);
         assertThat(consumer.position()).isNull();
         claim.move(a);
-        assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(Append.<String>empty().moving(name, a, null))::join)
+        Append<String> forwards = Append.<String>empty().moving(name, a, a.next());
+        assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(forwards)::join)
                 .hasCauseInstanceOf(ConflictException.class).hasMessageContaining("has an owner");
 
         consumer.reset(a.next());

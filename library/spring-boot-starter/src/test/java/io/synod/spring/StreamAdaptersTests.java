@@ -263,7 +263,7 @@ class StreamAdaptersTests {
         start(new LogMessageProducer<>(log, "billing"), received::add);
         await().until(() -> first.next().equals(log.consumer("billing").position()));
 
-        log.consumer("billing").reset(first);
+        log.append(Append.<String>empty().moving("billing", first.next(), first)).join();
         Position second = append("b", "orders");
 
         await().until(() -> second.next().equals(log.consumer("billing").position()));

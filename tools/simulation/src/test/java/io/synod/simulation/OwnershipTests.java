@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.learner.Learner;
 import io.synod.learner.session.ConsumerLeases;
 import io.synod.learner.session.OwnershipTable;
+import io.synod.learner.session.SessionTable;
 import io.synod.node.learner.log.ReadFence;
 import io.synod.node.reading.StreamChecks;
 import io.synod.ownership.OperatorCalls;
@@ -35,7 +36,7 @@ class OwnershipTests {
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().owners).containsKeys("stood by", "fenced move", "fenced read", "reset", "deleted",
-                "skipped", "parked", "unparked", "fenced without an epoch", "passed on after the heal");
+                "set back", "skipped", "parked", "unparked", "fenced without an epoch", "passed on after the heal");
     }
 
     static Stream<Arguments> mutants() {
@@ -50,6 +51,7 @@ class OwnershipTests {
                 Arguments.of("takes an overtaken claim", OwnershipTable.class, "OwnershipTable.hasChanged", "W1: "),
                 Arguments.of("serves an ended epoch", ReadFence.class, "ReadFence$Epochs.require", "W4: "),
                 Arguments.of("begins no generation", OwnershipTable.class, "OwnershipTable.reset", "W1: "),
+                Arguments.of("lets no script set an owner back", SessionTable.class, "OwnershipTable.onFailed", "W1: "),
                 Arguments.of("skips any value", OperatorCalls.class, "OperatorCalls.isElsewhere", "W6: "));
     }
 

@@ -3,13 +3,19 @@ package io.synod.simulation.owner;
 import io.synod.learner.session.ConsumerState;
 import io.synod.ownership.ConsumerCall;
 import io.synod.ownership.OperatorCalls;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.simulation.call.Application;
 import io.synod.simulation.call.ClientHost;
 import io.synod.simulation.call.Position;
+import io.synod.simulation.call.Writes;
 import io.synod.simulation.learner.HostedLearner;
 import io.synod.simulation.random.SeededRandom;
+import io.synod.submission.outcome.AppendOutcome;
+import io.synod.submission.outcome.ValueOutcome;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Resets and deletes the owned consumer at random moments, skips its values, and has parked values tried again. */
@@ -45,8 +51,27 @@ final class ConsumerOperator implements Application {
             case 1, 2 -> consumer.reset(host, random, random.logBetween(1, 500));
             case 3, 4, 5, 6 ->
                     consumer.operate(host, random, "retried", _ -> OperatorCalls.retry(LogPosition.NOWHERE), () -> {});
+            case 7, 8 -> setBack();
             default -> consumer.operate(host, random, "skipped", this::skip, () -> {});
         }
+    }
+
+    /** Sets the consumer back or deletes it as a script for version 0.4.0 does, by a move without an epoch. */
+    private void setBack() {
+        LogPosition from = consumer.check.position();
+        if (from.instance() <= 1) {
+            return;
+        }
+        AtomicAppend.Move move = new AtomicAppend.Move(OwnedConsumer.CONSUMER.name(), from,
+                random.pick(LogPosition.NOWHERE, LogPosition.atStartOf(from.instance() - 1)));
+        Runnable succeeded = consumer.history.reset();
+        consumer.writes.append(host.calls(), "a script", new Writes.Append(
+                AtomicAppend.of(false, List.of(), List.of(move), List.of()), null, LogId.UNKNOWN, null), outcome -> {
+                    if (outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
+                        consumer.count("a script", "set back");
+                        succeeded.run();
+                    }
+                });
     }
 
     /** If the consumer is not stuck, the operator names a parked value, or one that must not be skipped. */

@@ -96,12 +96,12 @@ public final class OwnershipCheck implements ClusterListener {
             if (decidedNanos.size() < instance) {
                 decidedNanos.add(events.nowNanos());
             }
-            for (AtomicAppend append : checker.log().held(instance)) {
+            checker.log().forEachJudged(instance, (append, holds) -> {
                 checks.that(!isOfLearner(append) || checker.levelAt(instance) >= Levels.OWNERSHIP, "W1",
                         "instance %d changes an owner below level 5", instance);
-                reference.apply(append, LogEntry.Timestamp.of(checker.log().decided().decided(instance)),
+                reference.apply(append, holds, LogEntry.Timestamp.of(checker.log().decided().decided(instance)),
                         decidedNanos.get(states.size()));
-            }
+            });
             states.add(reference.state());
         }
     }
@@ -121,6 +121,11 @@ public final class OwnershipCheck implements ClusterListener {
         ConsumerFault fault = kept.fault();
         return new ReferenceOwner.State(kept.position(), kept.epoch(), kept.fence(), owner == null ? "" : owner.name(),
                 kept.generation(), kept.origin(), kept.skipped(), fault == null ? null : fault.position(), parked);
+    }
+
+    /** Returns where the consumer is after all that is decided. */
+    LogPosition position() {
+        return reference.state().position();
     }
 
     void granted(String owner, ConsumerView answer) {

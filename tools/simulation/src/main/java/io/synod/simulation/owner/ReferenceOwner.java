@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out the owner of one consumer from the appends that have held, as {@code docs/protocol/consumers.md} says. It
+ * Works out the owner of one consumer from the judged appends, as {@code docs/protocol/consumers.md} says. It
  * checks that learners have submitted only what the rules allow. Of the product it uses only the decoder of commands.
  */
 final class ReferenceOwner {
@@ -71,9 +71,16 @@ final class ReferenceOwner {
     }
 
     /** Takes an append, with the log's time and the simulated time of its instance. */
-    void apply(AtomicAppend append, long logMillis, long decidedNanos) {
+    void apply(AtomicAppend append, boolean holds, long logMillis, long decidedNanos) {
         millis = logMillis;
         nowNanos = decidedNanos;
+        if (!holds) {
+            if (isOwnedAt(fence) && append.moves().stream().anyMatch(move -> move.to().isBefore(position)
+                    && move.equals(new AtomicAppend.Move(name, position, move.to())))) {
+                raiseEpoch();
+            }
+            return;
+        }
         ConsumerCommand command = ConsumerCommand.in(append);
         append.moves().stream().filter(move -> move.consumer().equals(name))
                 .forEach(move -> move(move, command != null));

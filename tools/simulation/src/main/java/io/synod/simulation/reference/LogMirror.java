@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** The decided log, what it delivers by the rules of sessions, and what users know of it. */
 public final class LogMirror {
@@ -137,10 +138,13 @@ public final class LogMirror {
         return consumers.get((int) instance - 1);
     }
 
-    /** The appends that hold in an instance; all instances up to it must be decided. */
-    public List<AtomicAppend> held(long instance) {
-        return turns.get((int) instance - 1).stream().filter(turn -> turn.verdict() == SubmittedAppends.Verdict.HELD)
-                .map(SubmittedAppends.Turn::append).toList();
+    /** Gives each append that is judged in an instance, and whether it holds. All up to there must be decided. */
+    public void forEachJudged(long instance, BiConsumer<AtomicAppend, Boolean> action) {
+        for (SubmittedAppends.Turn turn : turns.get((int) instance - 1)) {
+            if (turn.verdict() == SubmittedAppends.Verdict.HELD || turn.verdict().isConflict()) {
+                action.accept(turn.append(), !turn.verdict().isConflict());
+            }
+        }
     }
 
     /** What an instance delivers; all instances up to it must be decided. */
