@@ -2,18 +2,19 @@ import { InvalidRequestError } from './errors.js';
 
 /** What a connection string says. */
 export interface Address {
-  /** Such as `https://host:8500`, in the order of the string. */
+  /** Such as `https://host:8500` or `https://host:443/prefix`, in the order of the string. */
   readonly origins: readonly string[];
   readonly token: string | undefined;
   readonly caFile: string | undefined;
 }
 
 const REPLICA_PORT = '8500';
-const FORM = 'synod://[TOKEN@]host[:port],host[:port]... or synods://...[?ca=FILE]';
+const FORM = 'synod://[TOKEN@]host[:port],host[:port]...[/prefix] or synods://...[?ca=FILE]';
 
 /** Parses a connection string. Its errors quote nothing, because a misplaced token could be in any part. */
 export function parseAddress(text: string): Address {
-  const [, scheme, token, hosts, query] = /^(synods?):\/\/(?:([^?]*)@)?([^@/?]*)\/?(?:\?(.*))?$/.exec(text) ?? [];
+  const [, scheme, token, hosts, path = '', query]
+    = /^(synods?):\/\/(?:([^?]*)@)?([^@/?]*)(\/[^?]*)?(?:\?(.*))?$/.exec(text) ?? [];
   if (hosts === undefined) throw wrong('has another form');
   const caFile = query === undefined ? undefined : /^ca=([^&]+)$/.exec(query)?.[1];
   if (query !== undefined && caFile === undefined) throw wrong('has a parameter other than one ca=FILE');
@@ -22,7 +23,12 @@ export function parseAddress(text: string): Address {
   if (secret !== undefined && !/^[!-~]+$/.test(secret)) {
     throw wrong('has a token that is empty, or has a blank, a line break or a character beyond ASCII');
   }
-  const origins = hosts.split(',').map((host, at) => originOf(scheme === 'synods' ? 'https' : 'http', host, at));
+  const prefix = path.replace(/\/$/, '');
+  if (!/^(\/([\w.~-]|%[\da-f]{2})+)*$/i.test(prefix) || /\/(\.|%2e){1,2}(\/|$)/i.test(prefix)) {
+    throw wrong('has a path prefix that is not like /a/b, or does not follow the last host');
+  }
+  const protocol = scheme === 'synods' ? 'https' : 'http';
+  const origins = hosts.split(',').map((host, at) => originOf(protocol, host, at) + prefix);
   return { origins: [...new Set(origins)], token: secret, caFile: decode(caFile) };
 }
 

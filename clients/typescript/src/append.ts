@@ -1,6 +1,7 @@
 import { toBase64 } from './base64.js';
 import type { Codec } from './codec.js';
 import { InvalidRequestError, messageOf, OtherLogError } from './errors.js';
+import { brand, isBytes, tagOf } from './identity.js';
 import { Position } from './position.js';
 
 export interface Labels {
@@ -14,6 +15,8 @@ export const LABELS = ['streams', 'headers'];
 
 /** A value with labels of its own; see {@link labeled}. */
 export class Labeled<T> {
+  static { brand(this, 'Labeled'); }
+
   constructor(readonly value: T, readonly labels: Labels) {}
 }
 
@@ -99,7 +102,7 @@ function encodeValue<T>(codec: Codec<T>, value: T): string {
     if (data.length < LONG_CHARS || quoted.length < 2 * data.length) return `"value":${quoted}`;
     data = new TextEncoder().encode(data);
   }
-  if (data instanceof Uint8Array) return `"value":"${toBase64(data)}","encoding":"base64"`;
+  if (isBytes(data)) return `"value":"${toBase64(data)}","encoding":"base64"`;
   throw new InvalidRequestError(typeof data === 'string'
     ? 'the value has half of a surrogate pair, which UTF-8 cannot represent'
     : `the codec made ${typeof data} of the value; it must make a string or a Uint8Array`);
@@ -108,7 +111,7 @@ function encodeValue<T>(codec: Codec<T>, value: T): string {
 function encodeLabels({ streams, headers }: Labels): string {
   let members = streams === undefined ? '' : `,"streams":${JSON.stringify(requireNames(streams))}`;
   if (headers !== undefined) {
-    if (Object.prototype.toString.call(headers) !== '[object Object]'
+    if (tagOf(headers) !== 'Object'
       || !Object.entries(headers).every(([name, text]) => isText(name) && isText(text))) {
       throw new InvalidRequestError('headers must be an object of strings');
     }

@@ -1,4 +1,5 @@
 import type { EncodedAppend } from './append.js';
+import { loopTime, yieldIfBlocked } from './clock.js';
 import type { Cluster } from './cluster.js';
 import { InvalidRequestError, NotSubmittedError, UnavailableError } from './errors.js';
 import { Position } from './position.js';
@@ -18,6 +19,7 @@ const READY_BYTES = 1 << 20;
 const WAITING_BYTES_MAX = 64 << 20;
 
 interface Call {
+  readonly number: number;
   readonly append: EncodedAppend;
   readonly key: string | undefined;
   readonly signal: AbortSignal | undefined;
@@ -47,9 +49,12 @@ export class Appender {
   #bytes = 0;
   #room: { promise: Promise<void>; resolve(): void } | undefined;
   #closing: Promise<void> | undefined;
-  #onDrained: (() => void) | undefined;
+  #calls = 0;
+  #pending = 0;
+  readonly #flushes = new Set<{ readonly upTo: number; left: number; resolve(): void }>();
 
-  constructor(private readonly cluster: Cluster) {
+  /** @param onBusy called when an append is the only one without an outcome */
+  constructor(private readonly cluster: Cluster, private readonly onBusy: () => void) {
     this.#submitter = new Submitter(cluster);
   }
 
@@ -64,9 +69,12 @@ export class Appender {
       throw new NotSubmittedError('the append is not written: 64 MiB of appends are waiting; await ready() first');
     }
     this.#bytes += bytesOf(append);
+    if (++this.#pending === 1) this.onBusy();
     return new Promise((resolve, reject) => {
       const deadline = this.cluster.deadline();
-      const call: Call = { append, key, signal, deadline, state: 'waiting', forget: undefined, resolve, reject };
+      const call: Call = {
+        number: ++this.#calls, append, key, signal, deadline, state: 'waiting', forget: undefined, resolve, reject,
+      };
       if (signal !== undefined) {
         call.forget = onAbort(signal, () => {
           reject(call.state === 'sent' ? unknownOutcome(signal.reason) : notSubmitted(signal.reason));
@@ -88,7 +96,7 @@ export class Appender {
   }
 
   ready(): Promise<void> {
-    if (this.#bytes < READY_BYTES) return Promise.resolve();
+    if (this.#bytes < READY_BYTES) return yieldIfBlocked();
     if (this.#room === undefined) {
       let resolve = (): void => undefined;
       const promise = new Promise<void>((done) => resolve = done);
@@ -97,12 +105,20 @@ export class Appender {
     return this.#room.promise;
   }
 
+  /** How many appends have no outcome. */
+  get pending(): number {
+    return this.#pending;
+  }
+
+  /** Waits for the outcomes of the appends so far. */
+  flush(): Promise<void> {
+    if (this.#pending === 0) return Promise.resolve();
+    return new Promise((resolve) => this.#flushes.add({ upTo: this.#calls, left: this.#pending, resolve }));
+  }
+
   /** Takes no more appends, and waits for the outcomes of the others. */
   close(): Promise<void> {
-    return this.#closing ??= new Promise<void>((resolve) => {
-      this.#onDrained = resolve;
-      if (this.#bytes === 0) resolve();
-    }).then(() => this.#submitter.close());
+    return this.#closing ??= this.flush().then(() => this.#submitter.close());
   }
 
   async #sendBatches(): Promise<void> {
@@ -141,7 +157,7 @@ export class Appender {
 
   /** Sends calls as one append, and settles them. */
   async #send(taken: readonly Call[]): Promise<void> {
-    const now = performance.now();
+    const now = loopTime();
     const calls = taken.filter((call) => this.#begin(call, now));
     const first = calls[0];
     if (first === undefined) return;
@@ -191,7 +207,12 @@ export class Appender {
       this.#room?.resolve();
       this.#room = undefined;
     }
-    if (this.#bytes === 0) this.#onDrained?.();
+    this.#pending--;
+    for (const flush of this.#flushes) {
+      if (call.number > flush.upTo || --flush.left > 0) continue;
+      this.#flushes.delete(flush);
+      flush.resolve();
+    }
   }
 }
 

@@ -7,6 +7,8 @@ import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from '.
 
 /** The transport on `fetch` and `WebSocket`. */
 export class BrowserTransport implements Transport {
+  #hasWarned = false;
+
   constructor({ caFile }: Address, private readonly tokens: Tokens) {
     if (caFile !== undefined) {
       throw new InvalidRequestError('a browser cannot read ca=FILE; the browser itself must trust the authority');
@@ -31,10 +33,11 @@ export class BrowserTransport implements Transport {
 
   async open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket> {
     const target = new URL(url);
+    const base = url.slice(0, url.lastIndexOf('/ws/'));
     await this.tokens.renewForSocket();
     if (this.tokens.authorization() !== undefined) {
       // A page cannot put a header on a WebSocket, and a token must not stand in a URL.
-      const answer = await this.request({ method: 'POST', url: `${target.origin}/api/tickets`, signal });
+      const answer = await this.request({ method: 'POST', url: `${base}/api/tickets`, signal });
       target.searchParams.set('ticket', (bodyOf(answer) as { ticket: string }).ticket);
     }
     const socket = await handshake(target.href.replace(/^http/, 'ws'), events, signal);
@@ -42,9 +45,13 @@ export class BrowserTransport implements Transport {
     // A page does not see why a handshake failed. An append without a body needs the same role, and writes nothing.
     const headers = { 'Content-Type': 'application/json' };
     const why = errorOfAnswer(
-      await this.request({ method: 'POST', url: `${target.origin}/api/appends`, headers, signal }));
-    throw why instanceof AuthError || why instanceof Failure ? why
-      : new Failure('unreachable', 'the host answers, but opens no WebSocket for appends');
+      await this.request({ method: 'POST', url: `${base}/api/appends`, headers, signal }));
+    if (why instanceof AuthError || why instanceof Failure) throw why;
+    // The page cannot tell this from a host that has just started, so the append goes on trying.
+    const message = 'the host answers, but opens no WebSocket for appends; a proxy must pass WebSockets on';
+    if (!this.#hasWarned) console.warn('%s', `${base}: ${message}`);
+    this.#hasWarned = true;
+    throw new Failure('unreachable', message);
   }
 
   close(): void {

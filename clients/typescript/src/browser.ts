@@ -6,7 +6,7 @@ export * from './api.js';
 /**
  * Connects to a cluster, and returns its log once a learner has answered.
  *
- * @param connectionString `synod://[TOKEN@]host[:port],host[:port]...`, or `synods://...` for TLS
+ * @param connectionString `synod://[TOKEN@]host[:port],host[:port]...[/prefix]`, or `synods://...` for TLS
  * @throws InvalidRequestError, AuthError, UnavailableError
  */
 export function connect<T = unknown>(connectionString: string, options: ConnectOptions<T> = {}): Promise<Log<T>> {

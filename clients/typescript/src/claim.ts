@@ -1,7 +1,9 @@
+import { loopTime } from './clock.js';
 import type { ConsumerCalls, State } from './consumer-calls.js';
 import type { RawEntry } from './entry.js';
 import { messageOf, UnavailableError } from './errors.js';
 import { HEDGE_MILLIS, type Limits } from './failover.js';
+import { isError } from './identity.js';
 import { FencedError, OwnedError } from './problems.js';
 import { onAbort, pause, unlessAborted } from './signals.js';
 
@@ -22,9 +24,9 @@ const MESSAGE_CHARS_MAX = 500;
 
 /** Describes a failure. The message may quote the value, so it stays apart from the type, which the log keeps (W7). */
 export function faultOf(thrown: unknown, value: RawEntry | undefined): object {
-  const type: unknown = thrown instanceof Error && (thrown.name === 'Error' ? thrown.constructor.name : thrown.name);
+  const type: unknown = isError(thrown) && (thrown.name === 'Error' ? thrown.constructor.name : thrown.name);
   const error = typeof type === 'string' && /^[!-~]{1,255}$/.test(type) ? type : 'Error';
-  const said: unknown = thrown instanceof Error ? thrown.message : thrown;
+  const said: unknown = isError(thrown) ? thrown.message : thrown;
   const message = typeof said === 'string' ? said : '';
   return { ...value && placeOf(value), error, message: message.slice(0, MESSAGE_CHARS_MAX).toWellFormed() };
 }
@@ -40,6 +42,10 @@ export class Claim {
   isLost = false;
   /** What has ended the renewals, other than the end of the epoch. */
   error: Error | undefined;
+  /** Stores the position of the run. It never rejects. */
+  onInterrupt: (() => Promise<void>) | undefined;
+  #stored: Promise<void> | undefined;
+  #handlerMillis = 0;
   readonly #interrupted = new AbortController();
   /** Ends the claims and renewals that are under way. After an interruption they go on beside the last handler. */
   readonly #over = new AbortController();
@@ -63,9 +69,32 @@ export class Claim {
     return this.#interrupted.signal;
   }
 
+  get name(): string {
+    return this.calls.name;
+  }
+
+  /** Calls no further handler, and stores the position at once, since the present handler may not return in time. */
+  interrupt(): void {
+    if (this.#release === undefined) this.#stored ??= this.onInterrupt?.();
+    this.#interrupted.abort();
+  }
+
+  warn(what: string): void {
+    console.warn('%s', `The consumer ${JSON.stringify(this.name)} ${what}`);
+  }
+
+  /** Without this warning, instances could take a consumer from each other at one value for ever, and unnoticed. */
+  warnOfLoss(): void {
+    const { lease } = this.terms;
+    // The last renewal may have been a third of the lease before the handler began.
+    const hint = this.#handlerMillis < lease * 2 / 3 ? '' : ` A handler took ${Math.round(this.#handlerMillis)} ms. If`
+      + ` it blocks the event loop, raise the option lease, which is ${lease} ms.`;
+    this.warn(`has lost its claim of epoch ${this.epoch}, so its last entries may be handled again.${hint}`);
+  }
+
   /** Stands by until the consumer is granted. Returns undefined if the claim is interrupted first. */
   async acquire(): Promise<State | undefined> {
-    while (!this.interrupted.aborted) {
+    for (let isStandby = false; !this.interrupted.aborted;) {
       try {
         const state = await unlessAborted([this.interrupted], () => this.#claim());
         if (this.epoch !== 0) void this.#keepRenewing();
@@ -74,6 +103,8 @@ export class Claim {
         if (error === this.interrupted.reason) break;
         if (error instanceof UnavailableError) this.terms.onUnavailable?.(error);
         else if (!(error instanceof OwnedError)) throw error;
+        else if (!isStandby) this.warn(`stands by: ${JSON.stringify(error.message)}`);
+        isStandby ||= error instanceof OwnedError;
       }
       await pause(POLL_MILLIS, this.interrupted);
     }
@@ -117,6 +148,7 @@ export class Claim {
 
   /** Notes that the handler has returned or thrown. */
   end(hasSucceeded: boolean): void {
+    if (this.#handling) this.#handlerMillis = Math.max(this.#handlerMillis, performance.now() - this.#handling.since);
     this.#handling = undefined;
     this.#hasHandled ||= hasSucceeded;
   }
@@ -158,7 +190,7 @@ export class Claim {
 
   /** A hung learner must leave time to ask the others within the lease. */
   #limits(millisMax: number, signal?: AbortSignal): Limits {
-    const deadline = performance.now() + Math.min(millisMax, this.calls.cluster.timeout);
+    const deadline = loopTime() + Math.min(millisMax, this.calls.cluster.timeout);
     return { deadline, signal, hedgeMillis: Math.min(HEDGE_MILLIS, this.terms.lease / 6) };
   }
 
@@ -193,14 +225,14 @@ export class Claim {
   /** Ends the claim, also from outside its run. It never rejects, because a lease also ends by itself. */
   release(fault?: object): Promise<void> {
     return this.#release ??= this.#sendRelease(fault).catch((error: unknown) => {
-      const name = JSON.stringify(this.calls.name);
-      console.warn('%s', `The consumer ${name} is not released, so others wait for its lease: ${messageOf(error)}`);
+      this.warn(`is not released, so others wait for its lease: ${messageOf(error)}`);
     });
   }
 
   async #sendRelease(fault: object | undefined): Promise<void> {
     this.#forget();
     this.#interrupted.abort();
+    await this.#stored;
     // A release must not overtake its claim, nor admit another owner beside a handler.
     const end = performance.now() + GRACE_MILLIS;
     while (this.#mayOwn && (this.#isClaiming || this.#handling) && performance.now() < end) await pause(5, undefined);

@@ -1,3 +1,4 @@
+import { loopTime } from './clock.js';
 import { InvalidRequestError } from './errors.js';
 import { type Attempt, Failover, type Limits } from './failover.js';
 import { HighWaterMark } from './high-water-mark.js';
@@ -59,7 +60,7 @@ export class Cluster {
 
   /** Returns the deadline of a call that begins now. */
   deadline(): number {
-    return performance.now() + this.timeout;
+    return loopTime() + this.timeout;
   }
 
   /** Makes a call at whichever host serves it, and again with a new token if a supplied token is refused. */
@@ -83,7 +84,7 @@ export class Cluster {
         return await this.#callHosts(door, limits, noting, next);
       } catch (error) {
         const millis = RENEWAL_PAUSES_MILLIS[renewals] ?? Infinity;
-        if (!(error instanceof TokenError) || performance.now() + millis >= deadline) throw error;
+        if (!(error instanceof TokenError) || loopTime() + millis >= deadline) throw error;
         await unlessAborted(signals, () => pause(millis, this.closed));
       }
     }

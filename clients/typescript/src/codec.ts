@@ -1,3 +1,5 @@
+import { parseExactly, stringifyExactly } from './exact-json.js';
+
 /** Converts between the application's values and the bytes in the log. */
 export interface Codec<T> {
   /** Returns the bytes of a value. A string stands for its UTF-8. */
@@ -20,8 +22,11 @@ export const bytes: Codec<Uint8Array> = {
   decode: (data) => data,
 };
 
-/** Stores what `JSON.stringify` makes of a value. Decoded values are not checked against any type. */
+/**
+ * Stores what `JSON.stringify` makes of a value. It refuses to lose content, such as that of a Map, or the last digits
+ * of a 64-bit integer. Decoded values are not checked against any type.
+ */
 export const json: Codec<unknown> = {
-  encode: (value) => JSON.stringify(value),
-  decode: (data): unknown => JSON.parse(utf8.decode(data)),
+  encode: stringifyExactly,
+  decode: (data) => parseExactly(utf8.decode(data)),
 };

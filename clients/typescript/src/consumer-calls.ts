@@ -1,5 +1,6 @@
 import { encodeAppend } from './append.js';
 import type { Appender } from './appender.js';
+import { alarm, loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
 import { bytes } from './codec.js';
 import { ConflictError, messageOf, SynodError, UnknownOutcomeError } from './errors.js';
@@ -79,28 +80,28 @@ export class ConsumerCalls {
         await this.appender.append(encodeAppend(bytes, [], {}, move), undefined, signal);
         return;
       } catch (error) {
-        if (!(error instanceof ConflictError) || performance.now() >= limits.deadline) throw error;
+        if (!(error instanceof ConflictError) || loopTime() >= limits.deadline) throw error;
         from = error.conflicts[0]?.actual;
       }
     }
   }
 
-  /** Sends a reset only once, since a late copy would undo the progress made since. Returns false below level 5. */
+  /** Sends a reset only once, since a late copy would undo the progress made since. False if a move must do it. */
   async #resetAt(origin: string, to: Target | undefined, signal: AbortSignal | undefined): Promise<boolean> {
     const abort = new AbortController();
-    const timer = setTimeout(() => abort.abort(), this.cluster.timeout);
+    const cancelAlarm = alarm(this.cluster.deadline(), () => abort.abort());
     const forget = [signal, this.cluster.closed].map((each) => onAbort(each, () => abort.abort()));
     try {
       const members = to instanceof Position ? { from: to.place, log: to.log } : { from: to };
       await this.#post(origin, to === undefined ? 'delete' : 'reset', members, abort.signal);
       return true;
     } catch (cause) {
-      if (cause instanceof NotUpgradedError) return false;
-      if (to === undefined && isAbsent(cause)) return true;
+      // What is absent may be the consumer, or the call: a balancer may have chosen a host of 0.4.0 this time.
+      if (cause instanceof NotUpgradedError || isAbsent(cause)) return false;
       if (cause instanceof SynodError) throw cause;
       throw new UnknownOutcomeError(`the consumer may be changed, or may yet be: ${messageOf(cause)}`, { cause });
     } finally {
-      clearTimeout(timer);
+      cancelAlarm();
       forget.forEach((each) => each());
     }
   }

@@ -4,10 +4,12 @@ import type { Codec } from './codec.js';
 import { type ConsumerCalls, positionOf, type State } from './consumer-calls.js';
 import { Cursor } from './cursor.js';
 import { decodeEntry, type Entry, type RawEntry } from './entry.js';
-import { ConflictError, NotSubmittedError, OtherLogError, UnavailableError, UnknownOutcomeError } from './errors.js';
+import {
+  ConflictError, messageOf, NotSubmittedError, OtherLogError, UnavailableError, UnknownOutcomeError,
+} from './errors.js';
 import { Pace } from './pace.js';
 import type { Position } from './position.js';
-import { FencedError } from './problems.js';
+import { FencedError, NoWebSocketError } from './problems.js';
 import { conflictPauseMillis, pause } from './signals.js';
 
 /** What `Consumer.process` appends for an entry. */
@@ -20,6 +22,8 @@ export type Step<T> = (entry: Entry<T>) => Result<T> | undefined | null | Promis
 
 const RESULT_MEMBERS = ['values', ...LABELS, 'ifUnchanged'];
 const RETRY_MILLIS = 200;
+/** How long the end of a log waits for a position to be stored. */
+const INTERRUPTED_MILLIS = 3000;
 
 /** Reads, handles and moves for as long as one claim lasts. */
 export class Run<T> {
@@ -29,6 +33,8 @@ export class Run<T> {
   #handled: Position | undefined;
   /** The value that is being decoded or handled, or whose result is being written. */
   #present: RawEntry | undefined;
+  /** The move that is under way. */
+  #moving: Promise<boolean> | undefined;
 
   constructor(
     private readonly calls: ConsumerCalls,
@@ -45,6 +51,7 @@ export class Run<T> {
   /** Resolves when the consumer is stopped, or when it should be claimed again. */
   async toTheEnd(granted: State): Promise<void> {
     this.#stored = positionOf(granted);
+    this.claim.onInterrupt = () => this.#storeAtOnce();
     try {
       await this.#consume();
     } catch (error) {
@@ -53,7 +60,9 @@ export class Run<T> {
     }
     await this.#storeHandled(this.claim.error !== undefined);
     if (this.claim.error) throw this.claim.error;
-    if (this.claim.isLost && this.claim.epoch !== 0) this.#requireNoReset(granted, await this.claim.surrender());
+    if (!this.claim.isLost) return;
+    if (this.claim.epoch !== 0) this.#requireNoReset(granted, await this.claim.surrender());
+    this.claim.warnOfLoss();
   }
 
   /** What the handler has built so far does not fit a position that a reset or a restore has set. */
@@ -120,12 +129,26 @@ export class Run<T> {
     if (this.#pace.isDue(this.#handled !== undefined, lag, performance.now())) await this.#move(reached);
   }
 
+  async #storeAtOnce(): Promise<void> {
+    // A move that is under way passes all that is handled.
+    if (this.#moving !== undefined || this.#handled === undefined) return;
+    await this.#move(this.#handled, undefined, true, AbortSignal.timeout(INTERRUPTED_MILLIS))
+      .catch((error: unknown) => this.claim.warn(`may handle its last entries again: ${messageOf(error)}`));
+  }
+
   async #storeHandled(isEnding = false): Promise<void> {
+    if (this.#moving !== undefined) await Promise.allSettled([this.#moving]);
     if (this.#handled !== undefined) await this.#move(this.#handled, undefined, isEnding);
   }
 
   /** Moves the consumer, together with a result. Returns false if a condition fails, or the claim or the log ends. */
-  async #move(to: Position, result?: Result<T>, isEnding = false): Promise<boolean> {
+  async #move(to: Position, result?: Result<T>, isEnding = false, signal?: AbortSignal): Promise<boolean> {
+    if (this.#moving !== undefined) await Promise.allSettled([this.#moving]);
+    return this.#moving = this.#sendMove(to, result, isEnding, signal).finally(() => this.#moving = undefined);
+  }
+
+  async #sendMove(to: Position, result?: Result<T>, isEnding = false, signal?: AbortSignal): Promise<boolean> {
+    const handled = this.#handled;
     const { calls: { appender, name }, claim, codec } = this;
     const move = { consumer: name, from: this.#stored, to, epoch: claim.epoch === 0 ? undefined : claim.epoch };
     const append = encodeAppend(codec, result === undefined ? [] : result.values, result ?? {}, move);
@@ -133,7 +156,7 @@ export class Run<T> {
     for (let mayBeDone = false; ;) {
       if (appender.isClosing || claim.isLost) return false;
       try {
-        await appender.append(append, undefined, undefined);
+        await appender.append(append, undefined, signal);
         break;
       } catch (error) {
         if (error instanceof ConflictError) {
@@ -147,7 +170,7 @@ export class Run<T> {
           return false;
         }
         const isOutage = error instanceof UnknownOutcomeError || error instanceof NotSubmittedError;
-        if (!isOutage || isEnding || this.#isStopping()) throw error;
+        if (!isOutage || error.cause instanceof NoWebSocketError || isEnding || this.#isStopping()) throw error;
         mayBeDone ||= error instanceof UnknownOutcomeError;
         this.terms.onUnavailable?.(new UnavailableError(error.message, { cause: error }));
         await pause(RETRY_MILLIS, this.terms.signal);
@@ -155,7 +178,7 @@ export class Run<T> {
     }
     this.#pace.moved(result !== undefined || this.#handled !== undefined, performance.now());
     this.#stored = to;
-    this.#handled = undefined;
+    if (this.#handled === handled) this.#handled = undefined;
     return true;
   }
 }

@@ -6,6 +6,7 @@ import { Run, type Step } from './consumer-run.js';
 import type { Entry } from './entry.js';
 import { InvalidRequestError, type UnavailableError } from './errors.js';
 import { Position } from './position.js';
+import type { Work } from './work.js';
 
 export interface ConsumerOptions {
   /** For how many milliseconds standbys wait for a silent owner, from 1,000 to 3,600,000. The default is 10,000. */
@@ -40,7 +41,7 @@ export class Consumer<T> {
   constructor(
     private readonly calls: ConsumerCalls,
     private readonly codec: Codec<T>,
-    private readonly claims: Set<Claim>,
+    private readonly work: Work,
     options: ConsumerOptions,
   ) {
     requireKnown(options, ['lease', 'hungAfter']);
@@ -114,9 +115,10 @@ export class Consumer<T> {
     const { signal, onUnavailable } = options;
     const terms = { ...this.#times, signal, onUnavailable, owner: `${cluster.transport.processName()}/${random}` };
     while (!signal?.aborted && !appender.isClosing) {
+      // The application has not asked for this end, so the code after its call must not run.
+      if (this.work.isWindingUp) await new Promise(() => undefined);
       const claim = new Claim(this.calls, terms);
-      this.claims.add(claim);
-      try {
+      await this.work.holding(claim, async () => {
         const granted = await claim.acquire();
         if (granted === undefined) return;
         if (claim.epoch === 0) this.#warnOnce();
@@ -124,10 +126,7 @@ export class Consumer<T> {
           this.#epoch = claim.epoch;
           return step(entry);
         }, terms).toTheEnd(granted);
-      } finally {
-        await claim.release();
-        this.claims.delete(claim);
-      }
+      });
     }
   }
 

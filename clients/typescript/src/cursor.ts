@@ -1,6 +1,7 @@
 import { type Cluster, requireReached } from './cluster.js';
 import type { RawEntry } from './entry.js';
 import { InvalidRequestError, LogGoneError, OtherLogError, UnavailableError } from './errors.js';
+import { isDate } from './identity.js';
 import { Position } from './position.js';
 import { Failure } from './problems.js';
 
@@ -22,7 +23,7 @@ export interface Page {
   readonly lastErasure: number | undefined;
 }
 
-interface RawPage {
+export interface RawPage {
   readonly logId: string;
   readonly values: RawEntry[];
   readonly next: string;
@@ -71,7 +72,7 @@ export class Cursor {
     next?: Position,
     private readonly findsErasures = false,
   ) {
-    const isValid = from instanceof Date ? !Number.isNaN(from.getTime())
+    const isValid = isDate(from) ? !Number.isNaN(from.getTime())
       : from instanceof Position || [undefined, 'earliest', 'latest'].includes(from);
     if (!isValid) {
       throw new InvalidRequestError("from must be a Position, a valid Date, 'earliest' or 'latest'");
@@ -172,7 +173,7 @@ export class Cursor {
     const query = new URLSearchParams([...this.streams.map((stream) => ['stream', stream]), ...this.#fence]);
     if (this.#next !== undefined) query.set('log', this.#next.log);
     query.set('from', this.#next?.place
-      ?? (this.from instanceof Date ? this.from.toISOString() : this.from === 'latest' ? 'latest' : 'earliest'));
+      ?? (isDate(this.from) ? this.from.toISOString() : this.from === 'latest' ? 'latest' : 'earliest'));
     query.set('limit', String(PAGE_VALUES));
     if (waitMillis > 0) query.set('wait', String(waitMillis));
     let page: RawPage;
@@ -212,7 +213,7 @@ export class Cursor {
    */
   #sinceStart(values: RawEntry[]): RawEntry[] {
     const { from } = this;
-    if (!(from instanceof Date) || this.#hasReachedTime) return values;
+    if (!isDate(from) || this.#hasReachedTime) return values;
     return values.filter(({ time }) => time === undefined || (this.#hasReachedTime ||= new Date(time) >= from));
   }
 }

@@ -1,9 +1,8 @@
+import { SynodError } from './base-errors.js';
+import { brand, isError } from './identity.js';
 import type { Position } from './position.js';
 
-/** The base of all errors of this package. */
-export class SynodError extends Error {
-  override name = 'SynodError';
-}
+export * from './base-errors.js';
 
 /** A condition of an append that did not hold. */
 export interface Conflict {
@@ -17,6 +16,7 @@ export interface Conflict {
 
 /** A stream has changed, or a consumer was moved by someone else. Nothing of the append is written. */
 export class ConflictError extends SynodError {
+  static { brand(this, 'ConflictError'); }
   override name = 'ConflictError';
 
   constructor(message: string, readonly conflicts: readonly Conflict[]) {
@@ -26,41 +26,37 @@ export class ConflictError extends SynodError {
 
 /** Retention has dropped a part of the log that the call needs. */
 export class LogGoneError extends SynodError {
+  static { brand(this, 'LogGoneError'); }
   override name = 'LogGoneError';
-}
-
-/** A position belongs to another log, for example to a part of the log that a restore left out. */
-export class OtherLogError extends SynodError {
-  override name = 'OtherLogError';
 }
 
 /** The append is certainly not written, and never will be. */
 export class NotSubmittedError extends SynodError {
+  static { brand(this, 'NotSubmittedError'); }
   override name = 'NotSubmittedError';
 }
 
 /** The append may be in the log, or may still get there. Only an append with its own key is safe to repeat. */
 export class UnknownOutcomeError extends SynodError {
+  static { brand(this, 'UnknownOutcomeError'); }
   override name = 'UnknownOutcomeError';
 }
 
 /** No host gave a current answer in time. The message says what each host did. */
 export class UnavailableError extends SynodError {
+  static { brand(this, 'UnavailableError'); }
   override name = 'UnavailableError';
 }
 
 /** The token is missing, wrong or lacks a right, its supplier fails, or the hosts' certificates are not trusted. */
 export class AuthError extends SynodError {
+  static { brand(this, 'AuthError'); }
   override name = 'AuthError';
-}
-
-/** The call is wrong or exceeds a limit, so repeating it does not help. Nothing is written. */
-export class InvalidRequestError extends SynodError {
-  override name = 'InvalidRequestError';
 }
 
 /** The codec could not decode a value. To skip the value, continue at `position.next()`. */
 export class DecodeError extends SynodError {
+  static { brand(this, 'DecodeError'); }
   override name = 'DecodeError';
 
   constructor(
@@ -72,5 +68,5 @@ export class DecodeError extends SynodError {
 
 /** Returns the message of anything that was thrown. */
 export function messageOf(thrown: unknown): string {
-  return thrown instanceof Error ? thrown.message : String(thrown);
+  return isError(thrown) ? thrown.message : String(thrown);
 }

@@ -1,5 +1,6 @@
+import { alarm, loopTime } from './clock.js';
 import { AuthError, LogGoneError, messageOf, SynodError, UnavailableError } from './errors.js';
-import { Failure, NoSuchServiceError } from './problems.js';
+import { Failure, NoSuchServiceError, NoWebSocketError } from './problems.js';
 import { onAbort } from './signals.js';
 
 /** After this time without an answer, the next host is asked too. */
@@ -13,7 +14,7 @@ const PAUSE_MILLIS_MAX = 500;
 export type Attempt<R> = (origin: string, signal: AbortSignal) => Promise<R>;
 
 export interface Limits {
-  /** When the call fails with an UnavailableError, on the clock of `performance.now()`. */
+  /** When the call fails with an UnavailableError, on the clock of `loopTime()`. */
   readonly deadline: number;
   readonly signal?: AbortSignal | undefined;
   /** How long a healthy host may hold back its answer. */
@@ -59,9 +60,9 @@ export class Failover<R> {
     signal?.throwIfAborted();
     closed.throwIfAborted();
     const forget = [signal, closed].map((each) => onAbort(each, () => this.#reject(each?.reason)));
-    const timeout = setTimeout(() => {
+    const cancelAlarm = alarm(deadline, () => {
       this.#reject(new UnavailableError(`no host served the call in time: ${this.#report()}`));
-    }, Math.max(0, deadline - performance.now()));
+    });
     try {
       return await new Promise((resolve, reject) => {
         this.#resolve = resolve;
@@ -69,7 +70,7 @@ export class Failover<R> {
         this.#askNext();
       });
     } finally {
-      clearTimeout(timeout);
+      cancelAlarm();
       clearTimeout(this.#timer);
       forget.forEach((each) => each());
       this.#running.forEach(({ abort }) => abort.abort());
@@ -85,7 +86,7 @@ export class Failover<R> {
     }
     const earlier = this.#running.get(origin);
     if (earlier !== undefined) {
-      if (performance.now() - earlier.since < this.#timeoutMillis) {
+      if (loopTime() - earlier.since < this.#timeoutMillis) {
         this.#askNext();
         return;
       }
@@ -110,7 +111,7 @@ export class Failover<R> {
 
   async #ask(origin: string): Promise<void> {
     const abort = new AbortController();
-    this.#running.set(origin, { since: performance.now(), abort });
+    this.#running.set(origin, { since: loopTime(), abort });
     try {
       const result = await this.attempt(origin, abort.signal);
       this.#running.delete(origin);
@@ -142,6 +143,7 @@ export class Failover<R> {
     }
     if (kinds.every((kind) => kind === 'untrusted')) return new AuthError(`no host is trusted: ${this.#report()}`);
     if (kinds.every((kind) => kind === 'outdated')) return new UnavailableError(this.#report());
+    if (kinds.every((kind) => kind === 'no-websocket')) return new NoWebSocketError(this.#report());
     return this.limits.failsFast && !kinds.includes('busy')
       ? new UnavailableError(`no host can be reached: ${this.#report()}`)
       : undefined;

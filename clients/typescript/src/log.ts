@@ -2,8 +2,7 @@ import { type Address, parseAddress } from './address.js';
 import {
   type AppendOptions, encodeAppend, isText, LABELS, requireKnown, requireNames, requireWholeNames, type Values,
 } from './append.js';
-import { Appender } from './appender.js';
-import type { Claim } from './claim.js';
+import type { Appender } from './appender.js';
 import { Cluster } from './cluster.js';
 import { type Codec, json } from './codec.js';
 import { Consumer, type ConsumerOptions } from './consumer.js';
@@ -19,6 +18,14 @@ import { type ListOptions, listStreams, type StreamPage } from './stream-list.js
 import { Tokens, type TokenSupplier } from './tokens.js';
 import type { Transport } from './transport.js';
 import type { Queues } from './turns.js';
+import { type ExitGuard, Work } from './work.js';
+
+declare global {
+  /** Lets the types compile in a project without the library `esnext.disposable`. */
+  interface SymbolConstructor {
+    readonly asyncDispose: unique symbol;
+  }
+}
 
 export interface ConnectOptions<T> {
   /** The default is `json`. */
@@ -42,11 +49,12 @@ export class Log<T> {
   readonly #appender: Appender;
   readonly #codec: Codec<T>;
   readonly #queues: Queues = new Map();
-  readonly #claims = new Set<Claim>();
+  readonly #work: Work;
 
-  private constructor(cluster: Cluster, codec: Codec<T>) {
+  private constructor(cluster: Cluster, codec: Codec<T>, guard: ExitGuard | undefined) {
     this.#cluster = cluster;
-    this.#appender = new Appender(cluster);
+    this.#work = new Work(cluster, guard);
+    this.#appender = this.#work.appender;
     this.#codec = codec;
   }
 
@@ -55,6 +63,7 @@ export class Log<T> {
     connectionString: string,
     options: ConnectOptions<T>,
     transportFor: (address: Address, tokens: Tokens) => Transport,
+    guard?: ExitGuard,
   ): Promise<Log<T>> {
     requireKnown(options, ['codec', 'timeout', 'tokens', 'signal']);
     const { codec = json as Codec<T>, timeout = 30_000, signal } = options;
@@ -74,7 +83,7 @@ export class Log<T> {
         throw error;
       }
     }
-    return new Log(cluster, codec);
+    return new Log(cluster, codec, guard);
   }
 
   /**
@@ -105,6 +114,11 @@ export class Log<T> {
    */
   ready(): Promise<void> {
     return this.#appender.ready();
+  }
+
+  /** Resolves once every earlier append has its outcome. It never rejects: a failure goes to the append's promise. */
+  flush(): Promise<void> {
+    return this.#appender.flush();
   }
 
   /** Selects up to 16 streams. A name that ends in `*` selects all with that prefix, and no name the whole log. */
@@ -169,17 +183,21 @@ export class Log<T> {
     if (!isText(name) || !/^\P{Cc}+$/u.test(name) || new TextEncoder().encode(name).length > 255) {
       throw new InvalidRequestError("a consumer's name must have 1 to 255 bytes of UTF-8, without control characters");
     }
-    const calls = new ConsumerCalls(this.#cluster, this.#appender, name, requireNames(streams));
-    return new Consumer(calls, this.#codec, this.#claims, options);
+    const calls = new ConsumerCalls(this.#cluster, this.#appender, name, [...requireNames(streams)]);
+    return new Consumer(calls, this.#codec, this.#work, options);
   }
 
   /**
    * Waits for the outcomes of all appends, and closes the connections. Followers and consumers end. A consumer stores
-   * its last position only if its own signal has ended it before. It is released if its handler returns within 1 s.
+   * the position that it has reached, and is released if its handler returns within 1 s.
    */
   async close(): Promise<void> {
-    await this.#appender.close();
-    await Promise.all([...this.#claims].map((claim) => claim.release()));
+    await this.#work.close();
     this.#cluster.close();
+  }
+
+  /** Closes the log at the end of the block of an `await using`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
 }

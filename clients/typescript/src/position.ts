@@ -1,7 +1,10 @@
-import { InvalidRequestError, OtherLogError } from './errors.js';
+import { InvalidRequestError, OtherLogError } from './base-errors.js';
+import { brand } from './identity.js';
 
 /** A place in a log. Positions are immutable; store one as text, and get it back with {@link Position.parse}. */
 export class Position {
+  static { brand(this, 'Position'); }
+
   /** The id of the log, which changes with a restore or a recovery. */
   readonly log: string;
   /** @internal */

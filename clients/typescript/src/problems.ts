@@ -1,5 +1,5 @@
 import {
-  AuthError, ConflictError, InvalidRequestError, LogGoneError, OtherLogError, SynodError,
+  AuthError, ConflictError, InvalidRequestError, LogGoneError, OtherLogError, SynodError, UnavailableError,
 } from './errors.js';
 import { Position } from './position.js';
 import type { HttpAnswer } from './transport.js';
@@ -10,12 +10,14 @@ import type { HttpAnswer } from './transport.js';
  * - `absent`: the host has no such call, as a learner has no `/ws/submit`.
  * - `untrusted`: the host's certificate is not trusted.
  * - `unreachable`: there was no connection, so nothing was sent.
+ * - `no-websocket`: a handshake was answered as a plain request.
  * - `busy`: the host answered that it cannot serve the call now.
  * - `gone`: the host has dropped the part of the log that a read needs.
  * - `lost`: the request may have taken effect.
  * - `outdated`: the host has written an append, but is too old to name the log. No other kind has had an effect.
  */
-export type FailureKind = 'absent' | 'untrusted' | 'unreachable' | 'busy' | 'gone' | 'lost' | 'outdated';
+export type FailureKind
+  = 'absent' | 'untrusted' | 'unreachable' | 'no-websocket' | 'busy' | 'gone' | 'lost' | 'outdated';
 
 export class Failure extends Error {
   constructor(readonly kind: FailureKind, message: string) {
@@ -43,6 +45,9 @@ export class GrantError extends AuthError {}
 
 /** All hosts have answered that they have no such call. */
 export class NoSuchServiceError extends InvalidRequestError {}
+
+/** All hosts are behind proxies that do not pass WebSockets on. */
+export class NoWebSocketError extends UnavailableError {}
 
 /** The members that a problem document shares with a refusal on `/ws/submit`. */
 export interface Problem {
@@ -111,14 +116,27 @@ export function errorOfAnswer({ status, body }: HttpAnswer): SynodError | Failur
   if (problem !== undefined && type !== undefined) return errorOfProblem(type, problem);
   if (body.includes('requires TLS')) return new Failure('unreachable', 'the host requires TLS; use synods://');
   const message = `the answer has the status ${status}, and is not one of Synod`;
+  if (status === 413) return new LimitError(`the request is too large for a proxy: ${message}`);
   if (status === 401) return new TokenError(message);
   return status === 403 ? new AuthError(message) : new Failure('lost', message);
 }
 
+/** Returns the error for a handshake that has got a plain answer. */
+export function errorOfHandshake(answer: HttpAnswer): SynodError | Failure {
+  const error = errorOfAnswer(answer);
+  const isUnexplained = error instanceof InvalidRequestError || (error instanceof Failure && error.kind === 'lost');
+  if (!isUnexplained || ![400, 426, 501].includes(answer.status)) return error;
+  return new Failure('no-websocket', 'it opens no WebSocket; a proxy must use HTTP/1.1, and pass on the headers Upgrade'
+    + ` and Connection: ${error.message}`);
+}
+
+/** Each answer that the client asks for has one of these members. The JSON of a proxy's fallback has none. */
+const OWN_MEMBERS = ['logId', 'instance', 'ticket'];
+
 /** Returns the JSON object of a successful answer, and throws for any other answer. */
 export function bodyOf(answer: HttpAnswer): object {
   const body = answer.status === 200 || answer.status === 201 ? parseObject(answer.body) : undefined;
-  if (body === undefined) throw errorOfAnswer(answer);
+  if (body === undefined || !OWN_MEMBERS.some((name) => name in body)) throw errorOfAnswer(answer);
   return body;
 }
 

@@ -1,6 +1,7 @@
 import type { Cluster } from './cluster.js';
 import { Cursor, type Page, type Start } from './cursor.js';
 import { LogGoneError, OtherLogError } from './errors.js';
+import { isDate } from './identity.js';
 import { Position } from './position.js';
 
 /** The values of a read as the pages had them, joined into one page. The application never gets these objects. */
@@ -30,7 +31,7 @@ export class HistoryReader {
   /** Reads without a quorum if one page has the whole history, and all that this client has written or read. */
   async peek(deadline: number): Promise<RawHistory> {
     // A learner that is behind would begin too early with these starts.
-    if (this.from === 'latest' || this.from instanceof Date) return this.read(this.from, deadline);
+    if (this.from === 'latest' || isDate(this.from)) return this.read(this.from, deadline);
     const found = await this.#cursor(this.from).peek(this.signal, deadline);
     if (found === undefined) return this.read(this.from, deadline);
     return found.isLast ? { ...found.page, isConfirmed: false } : this.refresh(found.page);

@@ -2,6 +2,7 @@ import {
   encodeAppend, type EncodedAppend, Labeled, type Labels, requireKnown, requireValues, requireWholeNames, type Values,
 } from './append.js';
 import type { Appender } from './appender.js';
+import { loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
 import type { Start } from './cursor.js';
@@ -10,6 +11,7 @@ import { ConflictError, LogGoneError, NotSubmittedError, OtherLogError, UnknownO
 import { Follower, type FollowOptions } from './follower.js';
 import { Position } from './position.js';
 import { HistoryReader, isUnchanged, type RawHistory } from './raw-history.js';
+import { readLast } from './read-last.js';
 import { conflictPauseMillis, pause } from './signals.js';
 import { type Queues, Turn } from './turns.js';
 
@@ -79,6 +81,19 @@ export class Stream<T> {
     return this.#decode(await new HistoryReader(this.cluster, this.names, options.from, options.signal).read());
   }
 
+  /**
+   * Reads the newest entries that are retained, newest first, and as current as {@link read}. An atomic append is never
+   * split, and appends that were not awaited may share one. So the result may have more entries than `count`.
+   *
+   * @param count 1 or more
+   * @throws InvalidRequestError, DecodeError, UnavailableError
+   */
+  async readLast(count: number, options: Pick<ReadOptions, 'signal'> = {}): Promise<Entry<T>[]> {
+    requireKnown(options, ['signal']);
+    const { log, values } = await readLast(this.cluster, this.names, count, options.signal);
+    return values.map((each) => decodeEntry(this.codec, log, each));
+  }
+
   /** Returns an iterable that catches up, and then follows the log through failures of hosts. */
   follow(options: FollowOptions = {}): Follower<T> {
     requireKnown(options, ['from', 'signal', 'onCurrent', 'onUnavailable']);
@@ -106,9 +121,9 @@ export class Stream<T> {
     try {
       await turn.wait(this.cluster.timeout, [signal, this.cluster.closed]);
       // Reading a long history does not use up the time for conflicts.
-      const leftMillis = firstDeadline - performance.now();
+      const leftMillis = firstDeadline - loopTime();
       let known = await reader.peek(firstDeadline);
-      const deadline = performance.now() + leftMillis;
+      const deadline = loopTime() + leftMillis;
       for (let conflicts = 0; ;) {
         const outcome = await this.#attempt(known, (history) => turn.decide(() => decide(history)), options);
         if (outcome instanceof Position) return outcome;
@@ -119,7 +134,7 @@ export class Stream<T> {
           if (outcome.isOutdated || !isUnchanged(earlier, known)) continue;
         }
         if (outcome.failure === undefined) return undefined;
-        if (!outcome.isOutdated || performance.now() > deadline) throw outcome.failure.error;
+        if (!outcome.isOutdated || loopTime() > deadline) throw outcome.failure.error;
         await pause(conflictPauseMillis(++conflicts), signal);
         known = await reader.refresh(known);
       }

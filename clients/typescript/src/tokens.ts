@@ -1,4 +1,6 @@
+import { alarm, loopTime } from './clock.js';
 import { AuthError, InvalidRequestError } from './errors.js';
+import { isError } from './identity.js';
 import { TokenError } from './problems.js';
 
 /** Returns a token that is valid now, without `Bearer`. Blanks and line breaks around the token are ignored. */
@@ -16,7 +18,7 @@ export class Tokens {
   #suppliedAt = -Infinity;
   #askedAt = -Infinity;
   #pending: Promise<void> | undefined;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelAlarm: (() => void) | undefined;
 
   /** @param timeout that of calls. The supplier gets half of it, so that its silence is not blamed on the hosts */
   constructor(fixed?: string, supplier?: TokenSupplier, timeout = Infinity) {
@@ -55,20 +57,20 @@ export class Tokens {
   }
 
   close(): void {
-    clearTimeout(this.#timer);
+    this.#cancelAlarm?.();
   }
 
   async #ask(supplier: TokenSupplier): Promise<void> {
     const silence = new Promise<never>((_, reject) => {
-      this.#timer = setTimeout(() => {
+      this.#cancelAlarm = alarm(loopTime() + this.#supplyMillis, () => {
         reject(new AuthError(`the supplier of tokens has not answered within ${this.#supplyMillis} ms`));
-      }, this.#supplyMillis);
+      });
     });
     try {
       this.#token = await Promise.race([tokenOf(supplier), silence]);
       this.#suppliedAt = performance.now();
     } finally {
-      clearTimeout(this.#timer);
+      this.#cancelAlarm?.();
       this.#askedAt = performance.now();
       this.#pending = undefined;
     }
@@ -95,7 +97,7 @@ async function tokenOf(supplier: TokenSupplier): Promise<string> {
 
 /** Names an error, and its code if that is one like `ENOENT`. `fetch` has such a code in its error's cause. */
 function kindOf(thrown: unknown): string {
-  if (!(thrown instanceof Error)) return typeof thrown;
+  if (!isError(thrown)) return typeof thrown;
   const { code } = (thrown.cause ?? thrown) as { code?: unknown };
   return typeof code === 'string' && /^[A-Z_]+$/.test(code) ? `${thrown.name} (${code})` : thrown.name;
 }

@@ -16,7 +16,7 @@ test('a connection string has a token, hosts with default ports, and an authorit
 test('a wrong connection string is refused without being quoted', () => {
   for (const text of [
     'http://secret@one', 'synod://secret@', 'synod://secret@one,,two', 'synod://one:secret', 'synod://secret@one:70000',
-    'synod://secret@one/path', 'synod://one?token=secret', 'synod://secret@one?ca=ca.pem', 'synod://secret\n@one',
+    'synod://secret@one/a,two', 'synod://one?token=secret', 'synod://secret@one?ca=ca.pem', 'synod://secret\n@one',
     'synod://secret%@one', 'synod://@one', 'synod://sec?ret@secret',
   ]) {
     assert.throws(() => parseAddress(text),

@@ -246,7 +246,7 @@ export class MockHost {
       }
       default: {
         const page = this.#page(searchParams);
-        if (page.values === undefined || page.values.length > 0 || !searchParams.has('wait')) return page;
+        if (!('values' in page) || page.values === undefined || page.values.length > 0 || !searchParams.has('wait')) return page;
         const signal = AbortSignal.timeout(Number(searchParams.get('wait')));
         await once(this.cutOffAt === undefined ? this.log : new EventEmitter(), 'grown', { signal }).catch(() => []);
         return this.#page(searchParams);
@@ -270,9 +270,19 @@ export class MockHost {
     };
   }
 
+  #pageBackwards(query: URLSearchParams, lastInstance: number) {
+    const from = placeOf(query.get('from') ?? `${lastInstance + 1}`);
+    const values = this.log.entries
+      .filter((entry) => !isAtOrAfter(entry, from) && entry.streams?.includes(query.get('stream') ?? ''))
+      .reverse().slice(0, Math.min(this.pageValues, Number(query.get('limit'))));
+    const next = `${values.at(-1)?.instance ?? this.first}:0`;
+    return { logId: this.log.id, values, next, firstInstance: this.first, lastInstance };
+  }
+
   #page(query: URLSearchParams, last = this.behindAt ?? this.cutOffAt ?? this.log.last) {
     const consumer = query.get('consumer');
     if (consumer !== null && this.log.owners.fences(consumer, Number(query.get('epoch')))) return { problem: 'fenced' };
+    if (query.get('order') === 'newest') return this.#pageBackwards(query, last);
     const named = query.get('from') ?? '';
     const isAtEnd = named === 'latest' || named.endsWith('Z');
     const from = placeOf(named === 'earliest' ? `${this.first}` : isAtEnd ? `${last + 1}` : named);
@@ -327,5 +337,7 @@ export async function until(condition: () => boolean): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
 }
+
+export const block = (millis: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, millis);
 
 export const range = (count: number) => Array.from({ length: count }, (_, at) => at);

@@ -3,9 +3,7 @@ import { test, type TestContext } from 'node:test';
 import {
   AuthError, ConflictError, type ConsumerOptions, DecodeError, InvalidRequestError, UnknownOutcomeError,
 } from '../src/node.js';
-import { mockCluster, range, until } from './mock.js';
-
-const block = (millis: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, millis);
+import { block, mockCluster, range, until } from './mock.js';
 
 /** The stream `in` gets so many numbers, from the position 2:0 on. An instance notes each as `VALUE@EPOCH`. */
 async function withValues(t: TestContext, count: number) {
@@ -45,6 +43,7 @@ test('a standby takes over after a stop, and closing the log releases after the 
 });
 
 test('an owner that was replaced in a pause handles no more of its page, and stands by', async (t) => {
+  const warn = t.mock.method(console, 'warn', () => undefined);
   const { mock, owners, start, calls } = await withValues(t, 3);
   const { seen } = await start({ lease: 1000 }, (value) => {
     if (value > 0) return;
@@ -56,6 +55,8 @@ test('an owner that was replaced in a pause handles no more of its page, and sta
   owners.answer('release', { name: 'c', owner: 'other' });
   await until(() => seen.length === 2);
   assert.deepEqual(seen, ['0@1', '2@3']);
+  assert.match(warn.mock.calls.map((call) => String(call.arguments[1])).join('\n'),
+    /^.*lost its claim of epoch 1.*raise the option lease.*\n.*stands by: "owned"$/);
 });
 
 test('a lone owner goes on after it has blocked the event loop for longer than the lease', async (t) => {

@@ -204,3 +204,13 @@ test('an update heeds each of its streams, and starts over after a restore', asy
   assert.deepEqual(histories, [[], ['b1'], []]);
   assert.deepEqual(mock.entries.map(({ streams }) => streams), [['a', 'b'], ['c']]);
 });
+
+test('readLast goes backwards through pages, from the confirmed end', async (t) => {
+  const { mock, a, open } = await mockCluster(t);
+  for (const n of [1, 2, 3, 4, 5, 6]) mock.add(n, n === 4 ? 'other' : 's');
+  [a.pageValues, a.behindAt] = [2, 3];
+  const stream = (await open()).stream('s');
+  const last = async (count: number) => (await stream.readLast(count)).map(({ value }) => value);
+  assert.deepEqual([await last(1), await last(3), await last(9)], [[6], [6, 5, 3], [6, 5, 3, 2, 1]]);
+  await assert.rejects(last(0), /count is 0/);
+});

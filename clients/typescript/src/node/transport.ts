@@ -6,7 +6,7 @@ import { hostname } from 'node:os';
 import { TLSSocket } from 'node:tls';
 import type { Address } from '../address.js';
 import { InvalidRequestError, messageOf } from '../errors.js';
-import { errorOfAnswer, Failure } from '../problems.js';
+import { errorOfHandshake, Failure } from '../problems.js';
 import { onAbort } from '../signals.js';
 import type { Tokens } from '../tokens.js';
 import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from '../transport.js';
@@ -41,7 +41,7 @@ export class NodeTransport implements Transport {
       Connection: 'Upgrade', Upgrade: 'websocket', 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': key,
     };
     return new Promise((resolve, reject) => {
-      this.#send({ method: 'GET', url, headers, signal }, (answer) => reject(errorOfAnswer(answer)), reject)
+      this.#send({ method: 'GET', url, headers, signal }, (answer) => reject(errorOfHandshake(answer)), reject)
         .on('upgrade', (answer, socket, head) => {
           if (answer.headers['sec-websocket-accept'] === accept) {
             resolve(new WebSocketClient(socket, head, events));
@@ -78,7 +78,7 @@ export class NodeTransport implements Transport {
 
 function failureOf(error: NodeJS.ErrnoException, { socket }: http.ClientRequest): Failure {
   // Node tries each address of a name, and reports all their errors together, without a message.
-  const errors = error instanceof AggregateError ? error.errors as NodeJS.ErrnoException[] : [error];
+  const errors = 'errors' in error ? error.errors as NodeJS.ErrnoException[] : [error];
   const message = errors.map((each) => each.message.trim()).join('; ');
   if (socket instanceof TLSSocket && Boolean(socket.authorizationError)) return new Failure('untrusted', message);
   const isUnsent = errors.every(({ syscall }) => syscall === 'connect' || syscall === 'getaddrinfo');
