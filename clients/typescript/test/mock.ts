@@ -246,7 +246,8 @@ export class MockHost {
       }
       default: {
         const page = this.#page(searchParams);
-        if (!('values' in page) || page.values === undefined || page.values.length > 0 || !searchParams.has('wait')) return page;
+        if (!('values' in page) || page.values === undefined) return page;
+        if (page.values.length > 0 || !searchParams.has('wait')) return page;
         const signal = AbortSignal.timeout(Number(searchParams.get('wait')));
         await once(this.cutOffAt === undefined ? this.log : new EventEmitter(), 'grown', { signal }).catch(() => []);
         return this.#page(searchParams);

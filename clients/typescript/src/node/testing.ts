@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { SynodError } from '../errors.js';
@@ -63,7 +63,7 @@ async function startAt(portOffset: number): Promise<TestNode> {
   const url = await Promise.race([ready, ended]);
   if (typeof url !== 'string') throw new SynodError(`the node did not start: ${output.trim()}`);
   // A test that forgets to stop its node must still end.
-  const handles = [keeper, keeper.stdout as Socket, keeper.stderr as Socket];
+  const handles = [keeper, ...keeper.stdio.filter((pipe) => pipe instanceof Socket)];
   handles.forEach((handle) => handle.unref());
   const stop = async () => {
     handles.forEach((handle) => handle.ref());
