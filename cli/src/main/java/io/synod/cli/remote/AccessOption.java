@@ -106,7 +106,8 @@ public final class AccessOption {
         try {
             ConnectionString given = ConnectionString.parse(text);
             return !given.usesTls() || given.caFile() != null ? given
-                    : new ConnectionString(true, given.token(), given.hosts(), fileIn(ServiceCalls.CA_FILE));
+                    : new ConnectionString(true, given.token(), given.hosts(), given.prefix(),
+                            fileIn(ServiceCalls.CA_FILE));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.USAGE, source + ": " + e.getMessage(), e);
         }

@@ -19,18 +19,21 @@ import org.jspecify.annotations.Nullable;
  * string, since a misplaced token could be in any part.
  *
  * @param hosts in the order of the string; at least one
+ * @param prefix the path below which a proxy serves the API, such as {@code /synod}, with its escapes; empty for none
  * @param caFile the PEM file with the authorities to trust; null for those of the JVM
  */
-public record ConnectionString(boolean usesTls, @Nullable String token, List<PeerAddress> hosts,
+public record ConnectionString(boolean usesTls, @Nullable String token, List<PeerAddress> hosts, String prefix,
         @Nullable Path caFile) {
 
     private static final int REPLICA_PORT = 8_500;
-    private static final Pattern FORM = Pattern.compile("(synods?)://(?:([^?]*)@)?([^@/?]*)/?(?:\\?(.*))?");
+    private static final Pattern FORM =
+            Pattern.compile("(synods?)://(?:([^?]*)@)?([^@/?]*)([^?]*?)/?(?:\\?(.*))?");
+    private static final Pattern PREFIX = Pattern.compile("(?:/(?!\\.\\.?(?:/|$))(?:[\\w.~-]|%\\p{XDigit}{2})++)*+");
     private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+])(:[1-9]\\d{0,4})?");
 
     /**
-     * Reads {@code synod://[TOKEN@]host[:port],...}, or {@code synods://...[?ca=FILE]}. White space and a byte order
-     * mark around the string do not count, since it often comes from a file.
+     * Reads {@code synod://[TOKEN@]host[:port],...[/PREFIX]}, or {@code synods://...[?ca=FILE]}. White space and a
+     * byte order mark around the string do not count, since it often comes from a file.
      *
      * @throws IllegalArgumentException if the string has another form
      */
@@ -41,7 +44,10 @@ public record ConnectionString(boolean usesTls, @Nullable String token, List<Pee
         }
         boolean usesTls = parts.group(1).equals("synods");
         String token = parts.group(2) == null ? null : decode(parts.group(2));
-        String query = parts.group(4);
+        String query = parts.group(5);
+        if (!PREFIX.matcher(parts.group(4)).matches()) {
+            throw wrong("has a path that is not like /one/two, or does not follow the last host");
+        }
         if (token != null && !isToken(token)) {
             throw wrong("has a token that is empty, or has a blank, a line break or a character beyond ASCII");
         }
@@ -55,7 +61,7 @@ public record ConnectionString(boolean usesTls, @Nullable String token, List<Pee
         for (String host : parts.group(3).split(",", -1)) {
             hosts.add(host(host, hosts.size() + 1));
         }
-        return new ConnectionString(usesTls, token, hosts.stream().distinct().toList(),
+        return new ConnectionString(usesTls, token, hosts.stream().distinct().toList(), parts.group(4),
                 query == null ? null : Path.of(decode(query.substring("ca=".length()))));
     }
 
@@ -86,7 +92,7 @@ public record ConnectionString(boolean usesTls, @Nullable String token, List<Pee
 
     private static IllegalArgumentException wrong(String what) {
         return new IllegalArgumentException("the connection string " + what
-                + "; it must be synod://[TOKEN@]host[:port],host[:port]... or synods://...[?ca=FILE]");
+                + "; it must be synod://[TOKEN@]host[:port],host[:port]...[/PREFIX] or synods://...[?ca=FILE]");
     }
 
     /**

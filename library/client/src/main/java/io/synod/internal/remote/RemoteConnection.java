@@ -2,7 +2,6 @@ package io.synod.internal.remote;
 
 import io.synod.client.output.RefusalReason;
 import io.synod.cluster.http.ConnectionString;
-import io.synod.cluster.http.ProblemDetails;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.connection.LearnerHeartbeat;
@@ -15,9 +14,7 @@ import io.synod.protocol.LogId;
 import io.synod.runtime.thread.Threads;
 import io.synod.udp.address.PeerAddress;
 import java.net.ConnectException;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +38,6 @@ public final class RemoteConnection implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(RemoteConnection.class.getName());
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int SHOWN_CHARS_MAX = 300;
 
     private final ConnectionString url;
     private final ServiceCalls security;
@@ -116,12 +112,12 @@ public final class RemoteConnection implements AutoCloseable {
     private Disconnection attempt() throws InterruptedException {
         PeerAddress host = ask(HostChoice::host);
         try {
-            WebSocketHandshake.Request request = new WebSocketHandshake.Request(Multiplexer.PATH,
+            WebSocketHandshake.Request request = new WebSocketHandshake.Request(url.prefix() + Multiplexer.PATH,
                     List.of(Multiplexer.PROTOCOL), authorization(), ask(HostChoice::handshakeMillis));
             return new Line(WebSocketHandshake.open(dialer, security, host, request), host, random, this::onHeartbeat)
                     .read();
         } catch (LearnerCalls.NotOpenedException e) {
-            return explained(host, e.end());
+            return HandshakeFailures.explain(host, e);
         } catch (RuntimeException | Error e) {
             // Nothing else would ever connect again.
             return new Disconnection(Disconnection.BROKEN, host + ": " + e);
@@ -157,27 +153,6 @@ public final class RemoteConnection implements AutoCloseable {
             awaitsToken = false;
         }
         return "Bearer " + lastToken;
-    }
-
-    /** Shortens a refusal to its cause, and says what to do about those that a wrong URL or proxy gives. */
-    private static Disconnection explained(PeerAddress host, Disconnection refusal) {
-        if (refusal.code() == Disconnection.BROKEN) {
-            return !refusal.reason().contains("PKIX path building failed") ? refusal
-                    : new Disconnection(refusal.code(), host + " has a certificate that is not trusted; ?ca=FILE in the"
-                            + " connection string names the authority to trust");
-        }
-        String text = refusal.reason();
-        String detail = ProblemDetails
-                .parse(text.substring(Math.max(0, text.indexOf('{'))).getBytes(StandardCharsets.UTF_8)).detail();
-        if (refusal.code() == HttpURLConnection.HTTP_NOT_FOUND) {
-            detail = "it is no learner or replica of Synod 0.5.0 or later";
-        } else if (detail != null && detail.startsWith("Upgrade is")) {
-            detail = "a proxy on the way does not pass WebSockets on";
-        } else if (detail == null && text.matches("(?s).*(TLS|HTTPS).*")) {
-            detail = "it uses TLS, so the connection string must begin with synods://";
-        }
-        return new Disconnection(refusal.code(), host + " answers " + refusal.code() + (detail == null ? ""
-                : ": " + detail.substring(0, Math.min(detail.length(), SHOWN_CHARS_MAX)).replaceAll("\\p{Cc}", "?")));
     }
 
     private void onHeartbeat(Line from) {

@@ -99,7 +99,8 @@ public final class InProcessReplicas implements AutoCloseable {
         if (Boolean.getBoolean(BY_URL)) {
             List<PeerAddress> hosts = IntStream.range(member, member + places.size()).mapToObj(id -> new PeerAddress(
                     "127.0.0.1", NodeType.REPLICA.udpPort(id % places.size()) + NodeType.HTTP_ABOVE_UDP)).toList();
-            return Replicas.synodOn(Attachment.to(new RemoteConnection(new ConnectionString(false, null, hosts, null),
+            return Replicas.synodOn(Attachment.to(new RemoteConnection(
+                    new ConnectionString(false, null, hosts, "", null),
                     null, Duration.ofNanos(Replicas.clientSettings(description).deadlineNanos()),
                     ports.dialerAt(host))), null);
         }
