@@ -18,7 +18,7 @@ public interface Codec<T> {
         }
     };
 
-    /** The codec that stores strings as UTF-8. */
+    /** The codec that stores strings as UTF-8. Half of a surrogate pair becomes a question mark. */
     Codec<String> TEXT = new Codec<>() {
         @Override
         public byte[] encode(String value) {

@@ -50,12 +50,14 @@ public final class Log<T> {
     private final Update.Shared updates;
     private final OpenClaims claims;
     private final TracedCalls traced;
+    private final FailedAppends failed;
     private final Codec<T> codec;
     private final boolean hasErased;
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
     Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, OpenClaims claims,
-            TracedCalls traced, Codec<T> codec, boolean hasErased) {
+            TracedCalls traced, FailedAppends failed, Codec<T> codec, boolean hasErased) {
+        this.failed = failed;
         this.traced = traced;
         this.claims = claims;
         this.hasErased = hasErased;
@@ -149,7 +151,8 @@ public final class Log<T> {
 
     private CompletableFuture<Position> submit(Append<? extends T> append, List<AtomicAppend.Value> values,
             @Nullable String key, @Nullable TraceContext offered) {
-        CompletableFuture<Position> position = new CompletableFuture<>();
+        CompletableFuture<Position> position =
+                append.conditions.isEmpty() && append.moves.isEmpty() ? failed.newFuture() : new CompletableFuture<>();
         try {
             TraceContext trace = offered == null || key == null || appender.keysIgnoreTraces() ? offered : null;
             if (append.isLoneValue()) {
@@ -172,6 +175,23 @@ public final class Log<T> {
             interrupted(position);
         }
         return position;
+    }
+
+    /**
+     * Waits until the futures of all earlier appends through this log's {@link Synod} are complete, from any thread.
+     *
+     * @throws SynodException if an append without conditions and moves has failed since that connection's last flush,
+     *     with the first such failure as its cause. Also if the thread is interrupted
+     * @throws IllegalStateException in a callback that the library runs
+     */
+    public void flush() {
+        try {
+            var unused = appender.flush(Long.MAX_VALUE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SynodException("interrupted while flushing; the appends go on", e);
+        }
+        failed.requireNone();
     }
 
     /** Maps without a stream, which is costly for the one element that most appends have. */
@@ -244,7 +264,7 @@ public final class Log<T> {
     }
 
     private CompletableFuture<Position> submit(Bytes bytes, @Nullable String key) {
-        CompletableFuture<Position> position = new CompletableFuture<>();
+        CompletableFuture<Position> position = failed.newFuture();
         try {
             appender.submit(bytes, key, outcome -> complete(position, outcome));
         } catch (InterruptedException e) {
@@ -307,7 +327,7 @@ public final class Log<T> {
      * erasures never meets an entry without a value.
      */
     public Log<T> withErased() {
-        return new Log<>(appender, readIndexes, learners, updates, claims, traced, codec, true);
+        return new Log<>(appender, readIndexes, learners, updates, claims, traced, failed, codec, true);
     }
 
     /** Returns the codec of this log's values. */
@@ -317,7 +337,7 @@ public final class Log<T> {
 
     /** Returns the same log with another codec. */
     public <U> Log<U> withCodec(Codec<U> other) {
-        return new Log<>(appender, readIndexes, learners, updates, claims, traced, other, hasErased);
+        return new Log<>(appender, readIndexes, learners, updates, claims, traced, failed, other, hasErased);
     }
 
     boolean hasErased() {

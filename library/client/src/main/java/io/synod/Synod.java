@@ -7,6 +7,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.CallbackWatch;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.append.Drain;
 import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.OpenClaims;
@@ -50,6 +51,7 @@ public final class Synod implements AutoCloseable {
     private final Update.Shared updates = new Update.Shared();
     private final OpenClaims claims = new OpenClaims();
     private final TracedCalls traced = new TracedCalls();
+    private final FailedAppends failed = new FailedAppends();
     private final Callbacks callbacks = new Callbacks();
     private final CallbackWatch callbackWatch = new CallbackWatch(callbacks);
     private final @Nullable Member member;
@@ -58,6 +60,7 @@ public final class Synod implements AutoCloseable {
     private final Map<Replicated<?>, Runnable> open = new LinkedHashMap<>();
     private @Nullable OwnNode values;
     private @Nullable OwnNode commands;
+    private @Nullable Drain drain;
     private boolean closed;
 
     /**
@@ -77,7 +80,8 @@ public final class Synod implements AutoCloseable {
      * {@link DeniedException} if the token is refused.
      *
      * @param url {@code synod://[TOKEN@]host[:port],...}, or {@code synods://} for TLS. The default port is 8500, and
-     *     {@code ?ca=FILE} names a PEM file with the authorities to trust in place of the JVM's
+     *     {@code ?ca=FILE} names a PEM file with the authorities to trust in place of the JVM's. A path after the last
+     *     host is the prefix below which a proxy serves the API
      * @throws SynodException if the string has another form, or its file cannot be used. No message shows the token
      */
     public static Synod connect(String url) {
@@ -147,7 +151,7 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log(), learners, updates, claims, traced, codec, false);
+        return new Log<>(node.appender(), node.log(), learners, updates, claims, traced, failed, codec, false);
     }
 
     /** Traces the appends and consumers of all logs of this connection from now on, in place of a former tracing. */
@@ -161,6 +165,7 @@ public final class Synod implements AutoCloseable {
         if (started == null) {
             started = start(true);
             values = started;
+            drain = new Drain(started.appender());
         }
         return started;
     }
@@ -306,8 +311,9 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. If a value is
-     * still waiting for its outcome, this method completes the value's future, normally or with an exception.
+     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. Appends that are
+     * under way get five seconds to end, as they do when the JVM shuts down. After that their futures fail, and the
+     * library logs a warning. The future of a command that still waits is completed, normally or with an exception.
      * Locks that are still held are no longer renewed, and run out. Readers, consumers, copies, locks and leases may be
      * closed before or after this connection.
      *
@@ -327,6 +333,9 @@ public final class Synod implements AutoCloseable {
             }
             closed = true;
             closing = new ArrayList<>(List.of(claims));
+            if (drain != null) {
+                closing.add(drain);
+            }
             open.values().forEach(onClose -> closing.add(onClose::run));
             if (commands != null) {
                 Copies copies = commands.copies();
@@ -340,9 +349,11 @@ public final class Synod implements AutoCloseable {
                 closing.add(commands.appender());
             }
         }
+        boolean wasInterrupted = false;
         try {
             for (AutoCloseable one : closing) {
                 one.close();
+                wasInterrupted |= Thread.interrupted();
             }
         } catch (Exception e) {
             throw new IllegalStateException(e);
@@ -351,6 +362,9 @@ public final class Synod implements AutoCloseable {
             callbackWatch.close();
             attachment.end().run();
             Workers.BRIEF.endThreads();
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

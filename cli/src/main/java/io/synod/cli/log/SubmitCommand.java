@@ -6,12 +6,14 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.OnSignal;
 import io.synod.client.ClientSettings;
 import io.synod.cluster.http.LineReader;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
+import io.synod.internal.append.Drain;
 import io.synod.internal.append.NodeSubmitter;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.Bytes;
@@ -107,6 +109,7 @@ public final class SubmitCommand implements Callable<Integer> {
     private Labels labels = Labels.NONE;
     private long submitted;
     private boolean stoppedEarly;
+    private volatile boolean isSignalled;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -129,7 +132,8 @@ public final class SubmitCommand implements Callable<Integer> {
         // Values without labels need no call to a learner, and so no token and no certificates.
         Supplier<List<StreamCalls>> learners = labels.isEmpty() ? List::of : access.knownLearners()::streamCalls;
         try (Callbacks callbacks = new Callbacks();
-                Appender appender = new Appender(access.submitter(), learners, callbacks, true)) {
+                Appender appender = new Appender(access.submitter(), learners, callbacks, true);
+                OnSignal _ = OnSignal.undo(() -> drain(appender, err))) {
             if (!labels.isEmpty()) {
                 appender.requireStreams();
             }
@@ -215,7 +219,7 @@ public final class SubmitCommand implements Callable<Integer> {
         }
         LineReader reader = new LineReader(System.in, valueBytesMax, raw);
         try {
-            while (!report.isFailing()) {
+            while (!report.isFailing() && !isSignalled) {
                 List<Bytes> lines = reader.next(BATCH_LINES_MAX);
                 if (lines.isEmpty()) {
                     return null;
@@ -233,20 +237,41 @@ public final class SubmitCommand implements Callable<Integer> {
         int from = 0;
         while (from < values.size()) {
             List<Bytes> admitted = report.admit(values.subList(from, values.size()));
-            if (report.isFailing()) {
+            long number = submitted + 1;
+            if (report.isFailing() || !countUnlessSignalled(admitted.size())) {
                 return;
             }
-            if (submitted == 0) {
+            if (number == 1) {
                 CompletableFuture.delayedExecutor(NOTICE_DELAY_SECONDS, TimeUnit.SECONDS)
                         .execute(() -> tellWhyItWaits(appender, spec.commandLine().getErr()));
             }
-            long number = submitted + 1;
             appender.submit(admitted.stream().map(labels::attachTo).toList(),
                     (first, count, outcome) -> report.add(number + first,
                             admitted.subList(first, first + count), outcome));
-            submitted += admitted.size();
             from += admitted.size();
         }
+    }
+
+    private synchronized boolean countUnlessSignalled(int values) {
+        submitted += isSignalled ? 0 : values;
+        return !isSignalled;
+    }
+
+    /** Says how far the input has got. The main thread cannot, since a signal does not end its wait for a line. */
+    private void drain(Appender appender, PrintWriter err) {
+        synchronized (this) {
+            isSignalled = true;
+        }
+        try {
+            var _ = appender.flush(Drain.TIME_MAX.toNanos());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        long delivered = appender.decided();
+        long unknown = submitted - delivered - appender.refused();
+        err.println("synod: stopped by a signal after line " + submitted + " of the input: " + delivered + " delivered"
+                + (unknown == 0 ? "" : ", " + unknown + " unknown, may be decided yet"));
+        err.flush();
     }
 
     /** Says why nothing happens, if the cluster has opened no session. */

@@ -15,7 +15,9 @@ import io.synod.submission.outcome.ValueOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,11 +44,14 @@ public final class Appender implements AutoCloseable {
     private final Executor outcomes;
     /** Holds the values that a callback has submitted. Only the thread of the callbacks uses it. */
     private ValueGroup putOff = new ValueGroup();
+    /** Has one count for all of {@link #putOff}; null while that group is empty. */
+    private Outstanding.@Nullable Generation putOffIn;
     private ValueGroup held = new ValueGroup();
     /** Is true until the held commands have been sent, so that no value overtakes them. */
     private volatile boolean holds;
     private volatile boolean closed;
     private final ByteBudget budget = new ByteBudget(UNDER_WAY_BYTES);
+    private final Outstanding outstanding = new Outstanding();
     private final LongAdder decided = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final LongAdder unknown = new LongAdder();
@@ -140,11 +145,13 @@ public final class Appender implements AutoCloseable {
             if (callbacks.isThisThread()) {
                 submitPutOff();
             }
+            Outstanding.Generation generation = outstanding.begin(1);
             return known -> {
                 budget.give(ValueGroup.roomOf(bytes));
                 (known instanceof AppendOutcome.Submitted submitted ? counterOf(submitted.outcome()) : refused)
                         .increment();
                 outcomes.execute(() -> outcome.accept(known));
+                generation.end(1);
             };
         }, outcome);
     }
@@ -225,10 +232,12 @@ public final class Appender implements AutoCloseable {
     }
 
     private void send(List<Bytes> values, @Nullable List<Bytes> keys, List<LogId> logs, Submissions.Outcomes told) {
+        Outstanding.Generation generation = outstanding.begin(values.size());
         submissions.submit(values, keys, logs, (first, count, outcome) -> {
             budget.give(ValueGroup.roomOf(values.subList(first, first + count)));
             counterOf(outcome).add(count);
             outcomes.execute(() -> told.accept(first, count, outcome));
+            generation.end(count);
         });
     }
 
@@ -237,6 +246,7 @@ public final class Appender implements AutoCloseable {
             submitPutOff();
         }
         if (putOff.isEmpty()) {
+            putOffIn = outstanding.begin(1);
             callbacks.putOff(this::submitPutOff);
         }
         putOff.add(value, key, outcome).onlyIn(log);
@@ -248,9 +258,12 @@ public final class Appender implements AutoCloseable {
 
     private void submitPutOff() {
         ValueGroup group = putOff;
-        if (!group.isEmpty()) {
+        Outstanding.Generation generation = putOffIn;
+        if (generation != null) {
             putOff = new ValueGroup();
+            putOffIn = null;
             submit(group);
+            generation.end(1);
         }
     }
 
@@ -263,6 +276,36 @@ public final class Appender implements AutoCloseable {
             submitPutOff();
         }
         submitter.beforeWaiting();
+    }
+
+    /**
+     * Waits until all that was submitted before this call has its outcome. The wait needs no callback to run.
+     *
+     * @return false if the time is up
+     */
+    public boolean awaitOutcomes(long nanos) throws InterruptedException {
+        long begunNanos = System.nanoTime();
+        submitAll();
+        // Values that a callback has put off are sent during the first wait, and end during the second.
+        return outstanding.await(nanos) && outstanding.await(nanos - (System.nanoTime() - begunNanos));
+    }
+
+    /**
+     * Waits as {@link #awaitOutcomes} does, and then until the callbacks have told those outcomes.
+     *
+     * @throws IllegalStateException in a callback, which would wait for itself
+     */
+    public boolean flush(long nanos) throws InterruptedException {
+        if (callbacks.isThisThread()) {
+            throw new IllegalStateException("a callback cannot flush, since no future completes until it returns");
+        }
+        long begunNanos = System.nanoTime();
+        if (!awaitOutcomes(nanos)) {
+            return false;
+        }
+        CountDownLatch told = new CountDownLatch(1);
+        callbacks.execute(told::countDown);
+        return told.await(nanos - (System.nanoTime() - begunNanos), TimeUnit.NANOSECONDS);
     }
 
     /** Runs a callback of the application. */
