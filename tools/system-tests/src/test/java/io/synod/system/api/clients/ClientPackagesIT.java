@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The clients for TypeScript and Python as their users get them: packed here, and installed outside the checkout. No
- * step asks a registry.
+ * step asks a registry: npm finds the compiler in the cache that {@code npm ci} has filled.
  */
 @Tag(Tags.API)
 class ClientPackagesIT {
@@ -91,6 +91,62 @@ class ClientPackagesIT {
         }
     }
 
+    /** Makes a repository with the clients' present sources, even if those are not committed. */
+    private static Path repositoryIn(Path work) {
+        Path repository = work.resolve("synod.git");
+        run(work, "git", "init", "--quiet", "--bare", repository);
+        run(Synod.root(), "git", "--git-dir", repository, "--work-tree", ".", "add", "clients", "package.json",
+                "LICENSE", ".gitignore");
+        run(Synod.root(), "git", "--git-dir", repository, "--work-tree", ".", "-c", "user.name=test", "-c",
+                "user.email=test@localhost", "-c", "commit.gpgSign=false", "commit", "--message", "Add the clients");
+        return repository;
+    }
+
+    /** Runs a test whose fixture starts a node, and requires that the node leaves no file. */
+    private static String runWithFixture(Path folder, Object... words) throws IOException {
+        Path temporary = Files.createTempDirectory(directory, "fixture");
+        String output = run(folder, Stream.concat(Stream.of("env", "TMPDIR=" + temporary, "SYNOD_BUILD=skip",
+                "SYNOD_COMMAND=" + Synod.root().resolve("synod"), "SYNOD_JAVA_OPTS=" + Synod.QUICK_START),
+                Stream.of(words)).toArray());
+        assertThat(temporary).isEmptyDirectory();
+        return output;
+    }
+
+    private static void requireLicenceIn(Path folder) {
+        assertThat(folder.resolve("LICENSE")).hasSameTextualContentAs(Synod.root().resolve("LICENSE"));
+    }
+
+    private static void requireLicenceAndFixtureOfNpm(Path folder) throws IOException {
+        requireLicenceIn(folder.resolve("node_modules/synod-client"));
+        Files.writeString(folder.resolve("fixture.cjs"), """
+                const { connect } = require('synod-client');
+                require('synod-client/testing').startNode().then(async (node) => {
+                  const log = connect(node.url);
+                  await log.append('stored');
+                  console.log((await log.stream().readLast(1))[0].value);
+                  await log.close();
+                  await node.stop();
+                });
+                """);
+        // Like Jest, Node then cannot require an ES module.
+        assertThat(runWithFixture(folder, "node", "--no-experimental-require-module", "fixture.cjs").lines())
+                .containsExactly("stored");
+    }
+
+    @Test
+    void npmInstallsTheLicenceAndTheFixtureFromThePackage() throws Exception {
+        installWithNpm();
+        requireLicenceAndFixtureOfNpm(project);
+    }
+
+    @Test
+    void npmInstallsTheLicenceAndTheFixtureFromAGitUrl(@TempDir Path work) throws Exception {
+        Clients.require(getClass(), Client.TYPESCRIPT);
+        Files.writeString(work.resolve("package.json"), "{\"private\":true}");
+        run(work, "npm", "install", "--offline", "--no-audit", "--no-fund", "git+file://" + repositoryIn(work));
+        requireLicenceAndFixtureOfNpm(work);
+    }
+
     private static void installWithNpm() throws IOException, InterruptedException {
         Clients.require(ClientPackagesIT.class, Client.TYPESCRIPT);
         if (!Files.exists(project.resolve("node_modules"))) {
@@ -134,22 +190,28 @@ class ClientPackagesIT {
     }
 
     @Test
-    void theBankInPythonRunsWithAWheelAndWithAGitUrl(@TempDir Path work) throws Exception {
+    void theBankAndTheFixtureInPythonRunWithAWheelAndWithAGitUrl(@TempDir Path work) throws Exception {
         Clients.require(getClass(), Client.PYTHON);
         Requirement.PYTHON_PACKAGES.orSkip(getClass(), Commands.exists("git") && Commands
-                .run(COMMAND_MAX, List.of(Client.python(), "-c", "import build, hatchling, pip")).exit() == 0);
+                .run(COMMAND_MAX, List.of(Client.python(), "-c", "import build, hatchling, pip, pytest")).exit() == 0);
         run(work, Client.python(), "-m", "build", "--no-isolation", "--outdir", work, PYTHON);
-        // The repository is made here, so that it has the present sources even if those are not committed.
-        Path repository = work.resolve("synod.git");
-        run(work, "git", "init", "--quiet", "--bare", repository);
-        run(Synod.root(), "git", "--git-dir", repository, "--work-tree", ".", "add", "clients/python");
-        run(Synod.root(), "git", "--git-dir", repository, "--work-tree", ".", "-c", "user.name=test", "-c",
-                "user.email=test@localhost", "-c", "commit.gpgSign=false", "commit", "--message", "Add the client");
+        Path repository = repositoryIn(work);
 
         assertThat(runBank(work.resolve("from-wheel"), fileIn(work, ".whl").toString()))
                 .containsExactly("[True, True, False]", "{'account-a': 20, 'account-b': 80}");
         assertThat(runBank(work.resolve("from-git"), "git+file://" + repository + "#subdirectory=clients/python"))
                 .containsExactly("[False, False, False]", "{'account-a': 20, 'account-b': 80}");
+
+        Files.writeString(work.resolve("from-wheel/test_it.py"), """
+                import synod
+
+                def test_it(synod_url):
+                    with synod.connect(synod_url) as log:
+                        log.append(1)
+                        assert log.stream().read_last(1)[0].value == 1
+                """);
+        assertThat(runWithFixture(work.resolve("from-wheel"), Client.python(), "-m", "pytest", "test_it.py"))
+                .contains("1 passed");
     }
 
     /** Installs the client into a new folder, and runs the bank there. Its dependencies are those of the Python. */
@@ -158,6 +220,7 @@ class ClientPackagesIT {
         run(folder, Client.python(), "-m", "pip", "install", "--no-index", "--no-deps", "--no-build-isolation",
                 "--disable-pip-version-check", "--target", folder, source);
         assertThat(folder.resolve("synod/py.typed")).exists();
+        requireLicenceIn(fileIn(folder, ".dist-info").resolve("licenses"));
         assertThat(folder.resolve("driver")).doesNotExist();
         Files.copy(PYTHON.resolve("examples/bank.py"), folder.resolve("bank.py"));
         return run(folder, Client.python(), "bank.py", url(guarded.token("submitter"))).lines().toList();

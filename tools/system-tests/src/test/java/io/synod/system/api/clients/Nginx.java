@@ -12,9 +12,10 @@ import io.synod.system.support.http.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Pattern;
 
-/** An nginx with the block of {@code docs/several-machines.md}, in which only addresses and files are replaced. */
+/** An nginx with the block of {@code docs/several-machines.md}, and the test's addresses and files. */
 final class Nginx implements AutoCloseable {
 
     private static final String DEBIANS = "/usr/sbin/nginx";
@@ -42,12 +43,17 @@ final class Nginx implements AutoCloseable {
     private final Path log;
     private final Process process;
 
-    Nginx(ProcessCluster cluster, Certificates certificates) throws IOException {
-        Path directory = certificates.directory();
+    /** @param changes texts of the block, and what a test wants in their place */
+    Nginx(ProcessCluster cluster, Certificates certificates, Map<String, String> changes) throws IOException {
+        Path directory = Files.createTempDirectory(certificates.directory(), "nginx");
         String block = Pattern.compile("(?s)```nginx\n(.*?)```")
                 .matcher(Files.readString(Synod.root().resolve("docs/several-machines.md"))).results().findFirst()
                 .orElseThrow().group(1).replace("listen 443", "listen 127.0.0.1:" + port)
-                .replace("/etc/nginx/synod.", directory + "/learner-0.");
+                .replace("/etc/nginx/synod.", certificates.directory() + "/learner-0.");
+        for (Map.Entry<String, String> change : changes.entrySet()) {
+            assertThat(block).contains(change.getKey());
+            block = block.replace(change.getKey(), change.getValue());
+        }
         for (int id = 0; id < 3; id++) {
             block = block.replace("10.0.0." + (id + 1) + ":850" + id, "127.0.0.1:" + cluster.httpPort("replica-" + id));
         }

@@ -4,8 +4,12 @@ import static io.synod.system.api.clients.Clients.SOON;
 import static io.synod.system.api.clients.Clients.of;
 import static io.synod.system.api.clients.SecuredReplicas.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.Codec;
+import io.synod.Log;
 import io.synod.system.library.ExampleLoad;
+import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
 import io.synod.system.support.Http;
 import io.synod.system.support.ProcessCluster;
@@ -15,12 +19,15 @@ import io.synod.system.support.Tags;
 import io.synod.system.support.http.Certificates;
 import io.synod.torture.DatagramDrop;
 import io.synod.torture.client.Client;
+import io.synod.torture.client.ClientError;
 import io.synod.torture.client.Connection;
+import io.synod.torture.client.Connection.Append;
 import io.synod.torture.client.Driver;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +51,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ProxyIT {
 
     private static final String PAGE = "https://shop.example";
+    private static final Map<String, String> ONLY_THE_PREFIX = Map.of("{ proxy_pass", "{ internal; proxy_pass");
 
     /** No other process has this group, so the firewall's rule meets only the examples. */
     private static final long GROUP = 1_000_000_000 + ProcessHandle.current().pid();
@@ -63,7 +73,7 @@ class ProxyIT {
         cluster = ProcessCluster.up(new Synod(directory, Map.of("PAXOS_LEARNER_ALLOWEDORIGINS", PAGE)), "--replicas",
                 "3", "--tokens");
         token = Files.readString(cluster.synod().data().resolve("keys/http/application.token")).strip();
-        nginx = new Nginx(cluster, certificates);
+        nginx = new Nginx(cluster, certificates, Map.of());
     }
 
     @AfterAll
@@ -76,7 +86,97 @@ class ProxyIT {
     }
 
     private static String url() {
-        return "synods://" + token + "@" + nginx.address() + "?ca=" + certificates.authority();
+        return url(nginx, "");
+    }
+
+    private static String url(Nginx proxy, String prefix) {
+        return "synods://" + token + "@" + proxy.address() + prefix + "?ca=" + certificates.authority();
+    }
+
+    private static void withEachClient(String url, ThrowingConsumer<Connection> steps) throws Exception {
+        Clients.require(ProxyIT.class, Client.TYPESCRIPT);
+        Clients.require(ProxyIT.class, Client.PYTHON);
+        Clients clients = new Clients(directory);
+        try (AutoCloseable _ = clients::end) {
+            clients.each(driver -> steps.accept(new Connection(driver, url, SOON, Connection.Codec.TEXT)));
+        }
+    }
+
+    /** Requires that a call fails long before its timeout. */
+    private static void assertFailsAtOnce(String cause, ThrowingCallable call) {
+        long begunNanos = System.nanoTime();
+        assertThatThrownBy(call).isInstanceOf(ClientError.class).hasMessageContaining(cause);
+        assertThat(Duration.ofNanos(System.nanoTime() - begunNanos)).isLessThan(SOON.dividedBy(6));
+    }
+
+    @Test
+    void aProxyWithAPrefixServesJavaAndTheCommands() throws Exception {
+        try (Nginx proxy = new Nginx(cluster, certificates, ONLY_THE_PREFIX);
+                var synod = io.synod.Synod.connect(url(proxy, "/synod"))) {
+            Log<String> log = synod.log(Codec.TEXT);
+            log.append(io.synod.Append.of("one").to("java")).join();
+            cluster.synod().run("submit", "--url", url(proxy, "/synod/"), "--stream", "java", "two").requireOk();
+
+            assertThat(log.stream("java").read().values()).containsExactly("one", "two");
+            try (var follower = log.stream("java").followAll(); var consumer = log.consumer("java").streams("java")) {
+                assertThat(follower.iterator().next().value()).isEqualTo("one");
+                consumer.forEach(_ -> consumer.close());
+                assertThat(consumer.position()).isNotNull();
+            }
+            assertThat(cluster.synod().run("streams", "--url", url(proxy, "")).err()).contains("404", "wrong path");
+        }
+    }
+
+    @Test
+    void aProxyWithAPrefixServesTheOtherClients() throws Exception {
+        try (Nginx proxy = new Nginx(cluster, certificates, ONLY_THE_PREFIX)) {
+            withEachClient(url(proxy, "/synod"), log -> {
+                try (ClientLoad load = new ClientLoad(log, "prefixed-" + log.driver())) {
+                    load.awaitProgress();
+                    load.requireEachOnce();
+                }
+            });
+        }
+    }
+
+    @Test
+    void aProxyWithoutWebSocketsIsNamedAtOnce() throws Exception {
+        try (Nginx proxy = new Nginx(cluster, certificates, Map.of("proxy_set_header Upgrade $http_upgrade;", "",
+                "proxy_set_header Connection $synod_connection;", ""))) {
+            Synod.Result submit = cluster.synod().run("submit", "--url", url(proxy, ""), "lost");
+            assertThat(submit.err()).contains("does not pass WebSockets on");
+            assertThat(submit.exit()).isEqualTo(5);
+
+            withEachClient(url(proxy, ""), log -> assertFailsAtOnce("WebSocket",
+                    () -> Clients.positions(log.append(Clients.appendsOf(Clients.numbers(20), "lost")))));
+        }
+    }
+
+    @Test
+    void aProxyWithALimitOnBodiesIsNotAskedAgain() throws Exception {
+        String large = "x".repeat(10_000);
+        try (Nginx proxy = new Nginx(cluster, certificates, Map.of("body_size 32m", "body_size 4k"));
+                var synod = io.synod.Synod.connect(url(proxy, ""))) {
+            assertThat(synod.log(Codec.TEXT).append(large, "within-a-socket")).succeedsWithin(SOON);
+            withEachClient(url(proxy, ""),
+                    log -> assertFailsAtOnce("413", () -> log.append(Append.of(large, "large").withKey("posted"))));
+        }
+    }
+
+    @Test
+    void submitWaitsForASlowInputAndSaysWhereASignalHasStoppedIt() throws Exception {
+        Synod.Running submit = cluster.synod().startWithPipe("submit", "--url", url(), "--deadline", "4s");
+        try (var input = submit.process().outputWriter(StandardCharsets.UTF_8)) {
+            input.append("one\n").flush();
+            Await.until("the first line is delivered", SOON, () -> submit.out().contains("one"));
+            // The pause exceeds the deadline, and the silence that the proxy allows.
+            Thread.sleep(Duration.ofSeconds(5));
+            input.append("two\n").flush();
+            Await.until("the second line is delivered", SOON, () -> submit.out().contains("two"));
+            submit.process().toHandle().destroy();
+
+            assertThat(submit.await(SOON).err()).contains("by a signal after line 2 of the input: 2 delivered");
+        }
     }
 
     @Test
