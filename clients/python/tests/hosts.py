@@ -157,6 +157,8 @@ class MockLog:
                 return {"problem": "other-log"}
             if start[0] < self.first:
                 return {"problem": "gone"}
+            if query.get("order") == ["newest"]:
+                return self._page_before(start, query, frozen_at or self.last)
 
             def found() -> list[Json]:
                 selected = self._select(query.get("stream", []), start)
@@ -176,6 +178,13 @@ class MockLog:
                 page["lastErasure"] = self.last_erasure
                 page["erased"] = any("erased" in entry for entry in self._select(query["stream"], start))
             return page
+
+    def _page_before(self, end: Place, query: dict[str, list[str]], last: int) -> Json:
+        retained = self._select(query.get("stream", []), (self.first, 0))
+        older = [one for one in reversed(retained) if (one["instance"], one["index"]) < min(end, (last + 1, 0))]
+        values = older[: min(3, int(query["limit"][0]))]
+        before = f"{values[-1]['instance']}:{values[-1]['index']}" if values else f"{self.first}:0"
+        return {"logId": self.id, "values": values, "next": before, "firstInstance": self.first, "lastInstance": last}
 
     def _start(self, text: str) -> tuple[Place, bool]:
         """Returns where a page begins, and whether all that was asked for is retained."""
@@ -197,6 +206,9 @@ class MockHost(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.log = log
         self.name = f"127.0.0.1:{self.server_port}"
+        self.prefix = ""
+        self.proxy_answers: list[tuple[int, bytes]] = []
+        """What a proxy answers to the next requests."""
         self.takes_appends = True
         self.serves_reads = True
         self.token: str | None = None
@@ -296,10 +308,12 @@ class _Handler(BaseHTTPRequestHandler):
         self.do_GET()
 
     def do_GET(self) -> None:
-        host, log, url = self.server, self.server.log, urlsplit(self.path)
+        host, log, url = self.server, self.server.log, urlsplit(self.path[len(self.server.prefix) :])
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         host.running.wait()
-        if self._has_wrong_token():
+        if host.proxy_answers:
+            self._send(*host.proxy_answers.pop(0))
+        elif self._has_wrong_token():
             self._answer({"problem": "wrong-token"})
         elif url.path == "/ws/submit" and host.takes_appends:
             self._take_frames(parse_qs(url.query)["keys"][0])
@@ -339,7 +353,10 @@ class _Handler(BaseHTTPRequestHandler):
         self.server.running.wait()
         problem = members.get("problem")
         body = json.dumps(members | {"type": f"urn:synod:problem:{problem}"} if problem else members).encode()
-        self.send_response(_STATUS.get(problem, 422) if problem else 200)
+        self._send(_STATUS.get(problem, 422) if problem else 200, body)
+
+    def _send(self, status: int, body: bytes) -> None:
+        self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)

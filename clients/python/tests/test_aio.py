@@ -51,7 +51,11 @@ def test_a_cancelled_append_is_still_written_and_spares_the_others(url: str, sto
     assert stored.values() == [1, 2]
 
 
-def test_a_cancelled_owner_does_not_wait_for_outcomes(url: str, hosts: list[MockHost]) -> None:
+def test_a_cancelled_owner_waits_only_briefly_for_outcomes(
+    url: str, hosts: list[MockHost], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("synod._session._INTERRUPTED_SECONDS", 0.05)
+
     async def main() -> None:
         with pytest.raises(TimeoutError):  # noqa: PT012
             async with asyncio.timeout(0.2), synod.aio.connect(url) as log:

@@ -199,7 +199,7 @@ def test_values_fit_a_limit_on_frames_that_their_batch_exceeds(
 
 def run_program(url: str, program: str) -> str:
     """Returns what a program prints as errors."""
-    command = [sys.executable, "-c", f"import asyncio, os, sys, synod, synod.aio\nurl = {url!r}\n{program}"]
+    command = [sys.executable, "-c", f"import synod\nurl = {url!r}\n{program}"]
     source = Path(synod.__file__).parent.parent
     return subprocess.run(command, cwd=source, capture_output=True, text=True, timeout=20, check=True).stderr
 
@@ -208,18 +208,6 @@ def test_a_program_that_forgets_to_close_loses_nothing_silently(url: str, stored
     errors = run_program(url, "log = synod.connect(url); log.append(1, key='k'); log.submit(2, key='k'); log.submit(3)")
     assert stored.values() == [1, 3]
     assert "key-of-another-value" in errors
-
-
-@with_and_without_key
-def test_an_event_loop_that_ends_with_open_appends_says_so(url: str, key: str | None) -> None:
-    program = f"async def main(): await synod.aio.connect(url).submit(1, key={key!r})\nasyncio.run(main())"
-    assert "without an outcome" in run_program(url, program)
-
-
-def test_a_forked_process_is_refused_and_does_not_hang(url: str, stored: MockLog) -> None:
-    program = "log = synod.connect(url)\nif os.fork(): os.wait(); log.append(1)\nelse: log.append(2)"
-    assert "forked" in run_program(url, program)
-    assert stored.values() == [1]
 
 
 @pytest.mark.parametrize(("value", "room"), [(1, 16_384), ("x" * 1_000_000, 17)], ids=["many", "large"])

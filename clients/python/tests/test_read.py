@@ -265,3 +265,13 @@ def test_a_read_is_linearizable_when_a_balancer_turns_to_an_old_learner(
     assert (log.stream("s").read().values, len(log.list_streams().streams)) == ([1], 1)
     assert hosts[1].reads[-2:] == ["position", "streams"]
     assert "streams linearizable" not in hosts[1].reads
+
+
+def test_the_last_values_come_newest_first_over_several_pages(log: synod.Log[int], hosts: list[MockHost]) -> None:
+    for number in range(14):
+        log.append(number, streams="ab"[number % 2])
+    hosts[0].behind_at = 2
+    assert [entry.value for entry in log.stream("a").read_last(5)] == [12, 10, 8, 6, 4]
+    assert (len(log.stream().read_last(99)), log.stream("c").read_last(1)) == (14, [])
+    with pytest.raises(synod.InvalidRequestError, match="count"):
+        log.stream().read_last(0)

@@ -8,6 +8,7 @@ from urllib.parse import unquote
 from ._errors import InvalidRequestError
 
 _REPLICA_PORT = 8500
+_PREFIX = re.compile(r"(/(?!\.\.?(/|$))([\w.~-]|%[0-9a-fA-F]{2})+)*", re.ASCII)
 _HOST = re.compile(r"([\w.-]+|\[[0-9a-fA-F:.]+\])(?::(\d{1,5}))?", re.ASCII)
 
 
@@ -18,6 +19,8 @@ class Address:
     hosts: tuple[str, ...]
     token: str | None = field(repr=False)
     tls: ssl.SSLContext | None
+    prefix: str
+    """What comes before the paths of the API at every host, such as `/synod`. It may be empty."""
 
     @staticmethod
     def parse(text: str) -> "Address":
@@ -33,9 +36,13 @@ class Address:
             raise _wrong("may have no other parameter than ca=FILE")
         if query and scheme == "synod":
             raise _wrong("names an authority, so it must begin with synods://")
-        named = [_host(host, number) for number, host in enumerate(hosts.removesuffix("/").split(","), 1)]
+        hosts, slash, path = hosts.partition("/")
+        prefix = (slash + path).removesuffix("/")
+        if not _PREFIX.fullmatch(prefix):
+            raise _wrong("has a path that is not a prefix such as /synod, after the last host")
+        named = [_host(host, number) for number, host in enumerate(hosts.split(","), 1)]
         tls = _tls(unquote(query.removeprefix("ca="))) if scheme == "synods" else None
-        return Address(tuple(dict.fromkeys(named)), token or None, tls)
+        return Address(tuple(dict.fromkeys(named)), token or None, tls, prefix)
 
 
 def _host(text: str, number: int) -> str:
@@ -55,4 +62,6 @@ def _tls(authority_file: str) -> ssl.SSLContext:
 
 def _wrong(what: str) -> InvalidRequestError:
     # No part of the string is quoted, because in a malformed string any part may be the token.
-    return InvalidRequestError(f"the connection string {what}; its form is synod://[TOKEN@]host[:port],host[:port]")
+    return InvalidRequestError(
+        f"the connection string {what}; its form is synod://[TOKEN@]host[:port],host[:port][/prefix]"
+    )

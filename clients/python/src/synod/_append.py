@@ -3,7 +3,7 @@
 import base64
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Generic, TypeAlias, TypeVar
@@ -36,6 +36,11 @@ class Value(Generic[T_co]):
     value: T_co
     streams: Names = ()
     headers: Mapping[str, str] | None = None
+
+    def __post_init__(self) -> None:
+        if isinstance(self.streams, Iterator):
+            # A second append of this value would find the iterator empty.
+            object.__setattr__(self, "streams", tuple(self.streams))
 
 
 class Append(Generic[T_co]):
@@ -79,6 +84,10 @@ class Encoded:
     rest: str
     """The members for conditions and moves, each after a comma."""
     key: str | None
+
+    @property
+    def chars(self) -> int:
+        return len(self.values) + len(self.rest)
 
 
 def append_json(values: str, rest: str) -> str:

@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from time import monotonic
 from typing import Any
 
+from ._append import Encoded
 from ._cluster import HEDGE_SECONDS, ClosedError, cancel, logger
 from ._consumer_calls import ConsumerCalls, State
-from ._errors import DecodeError, FencedError, SynodError, UnavailableError
+from ._errors import ConflictError, DecodeError, FencedError, SynodError, UnavailableError
 from ._history import Entry
 from ._position import place_of
 
@@ -52,6 +53,9 @@ class Claim:
         self.is_lost = False
         self.error: Exception | None = None
         """What has ended the renewals, other than the end of the epoch."""
+        self.last_move: Callable[[], Encoded | None] = lambda: None
+        """Gives the move past the values that are handled, unless that position is stored."""
+        self.longest_handling_seconds = 0.0
         self._calls = calls
         self._terms = terms
         self._claims = claims
@@ -73,6 +77,7 @@ class Claim:
     async def acquire(self) -> State | None:
         """Stands by until the consumer is granted. Returns `None` if the run is stopped first."""
         self._claims.add(self)
+        is_standing_by = False
         while not self.is_interrupted():
             self._may_own = True
             claiming = self._claiming = asyncio.create_task(self._claim())
@@ -85,6 +90,9 @@ class Claim:
             except SynodError as error:
                 if error.problem != "owned":
                     self._outlast(error, "read its position")
+                elif not is_standing_by:
+                    is_standing_by = True
+                    logger.info("This run of the consumer %r stands by: %r", self._calls.name, str(error))
                 await asyncio.sleep(_POLL_SECONDS)
             else:
                 if self.epoch:
@@ -130,6 +138,8 @@ class Claim:
         return self._handling is not None
 
     def end(self, *, has_succeeded: bool) -> None:
+        if self._handling:
+            self.longest_handling_seconds = max(self.longest_handling_seconds, monotonic() - self._handling[1])
         self._handling = None
         self._has_handled |= has_succeeded
 
@@ -178,6 +188,7 @@ class Claim:
         async with self._releasing:
             try:
                 await self._come_to_rest()
+                await self._store_position()
                 if self._may_own:
                     if self._handling:
                         raise ClosedError("the log was closed while the handler ran")
@@ -185,15 +196,27 @@ class Claim:
             except SynodError as error:
                 name = self._calls.name
                 logger.warning("The consumer %r is not released, so others wait for its lease: %s", name, error)
-            finally:
-                self._may_own = False
-                self._claims.discard(self)
+            # After a cancellation the claim stays, and closing the log releases it.
+            self._may_own = False
+            self._claims.discard(self)
+
+    async def _store_position(self) -> None:
+        try:
+            if not self.is_lost and (move := self.last_move()):
+                async with asyncio.timeout(_RELEASE_SECONDS):
+                    await self._calls.writer.write_last(move)
+        except ConflictError:
+            # A move that was under way has come first, or the consumer has another owner.
+            pass
+        except (SynodError, TimeoutError) as error:
+            logger.warning("The consumer %r may get its last values again: %r", self._calls.name, error)
+        self.last_move = lambda: None
 
     async def _come_to_rest(self) -> None:
         """A release must not overtake its claim, nor admit another owner beside a handler."""
         end = monotonic() + _GRACE_SECONDS
         try:
-            while self._may_own and monotonic() < end:
+            while (self._may_own or self._handling) and monotonic() < end:
                 if not self._handling and (self._claiming is None or self._claiming.done()):
                     break
                 await asyncio.sleep(0.005)

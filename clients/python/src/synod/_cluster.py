@@ -2,13 +2,11 @@
 
 import asyncio
 import copy
-import json
 import logging
 import math
 import ssl
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
-from time import monotonic
 from typing import Any, Generic, Literal, TypeVar
 
 import httpx
@@ -16,6 +14,8 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidStatus, WebSocketException
 
 from ._address import Address
+from ._answers import accepted, handshake_refusal, refusal
+from ._clock import POLL_SECONDS, Clock
 from ._errors import (
     AuthError,
     HostError,
@@ -23,13 +23,11 @@ from ._errors import (
     OtherLogError,
     SynodError,
     UnavailableError,
-    error_of,
-    token_error,
     wants_new_token,
 )
 from ._mark import HighWaterMark
 from ._tokens import Supplier, Tokens
-from ._transport import Transport
+from ._transport import Transport, connect_to
 
 R = TypeVar("R")
 Role = Literal["reads", "appends"]
@@ -40,7 +38,6 @@ HEDGE_SECONDS = 0.4
 """How long a host may be silent before the next host is asked too."""
 _ATTEMPT_SECONDS = 15.0
 _SECOND_OPINION_SECONDS = 1.0
-_STOP_POLL_SECONDS = 0.2
 _RENEWAL_PAUSES_SECONDS = (0.0, 0.1, 0.4, 1.0, 1.5)
 """The pauses before a call asks for another token. A supplier, or a host, may learn of a new token a little late."""
 
@@ -65,7 +62,9 @@ class Cluster:
         self.mark = HighWaterMark()
         self.old_until: dict[str, float] = {}
         """Until when a host that could not confirm a page is not asked to."""
+        self.clock = Clock()
         self._tls = address.tls
+        self._prefix = address.prefix
         self._tokens = Tokens(address.token, supplier, timeout)
         self._order: dict[Role, list[str]] = {"reads": list(address.hosts), "appends": list(address.hosts)}
         # Each request under way has a client of its own. Each follower keeps a request open, and the pool of one shared
@@ -98,7 +97,9 @@ class Cluster:
         client = self._take_client(host)
         client.headers.update(self._tokens.authorization())
         try:
-            answer = await client.request(method, f"http{'s' if self._tls else ''}://{host}{path}", **request)
+            answer = await client.request(
+                method, f"http{'s' if self._tls else ''}://{host}{self._prefix}{path}", **request
+            )
         except (httpx.RequestError, OSError) as error:
             raise _unreachable(error) from None
         finally:
@@ -107,11 +108,8 @@ class Cluster:
             else:
                 self._idle[host].append(client)
         if not answer.is_success:
-            raise _refusal(answer.status_code, answer.content)
-        try:
-            return answer.json()
-        except ValueError:
-            raise HostError(f"its answer to {path} is no JSON") from None
+            raise refusal(answer.status_code, answer.content)
+        return accepted(path, answer.content)
 
     async def open(self, host: str, path: str) -> ClientConnection:
         if not self._tokens.is_fresh():
@@ -119,9 +117,11 @@ class Cluster:
             # still be valid. If a host refuses that token, `ask` asks the supplier again, and reports its failure.
             with suppress(AuthError):
                 await self._renew(self._tokens.number, lambda: self.is_closed)
-        try:
+
+        async def at(address: str) -> ClientConnection:
             return await connect(
-                f"ws{'s' if self._tls else ''}://{host}{path}",
+                f"ws{'s' if self._tls else ''}://{host}{self._prefix}{path}",
+                host=address,
                 additional_headers=self._tokens.authorization(),
                 ssl=self._tls,
                 proxy=None,
@@ -132,9 +132,13 @@ class Cluster:
                 max_size=None,
                 logger=_socket_logger,
             )
+
+        try:
+            return await connect_to(host.rpartition(":")[0].strip("[]"), at)
         except InvalidStatus as error:
-            raise _refusal(error.response.status_code, bytes(error.response.body)) from None
-        except (WebSocketException, OSError) as error:
+            raise handshake_refusal(error.response.status_code, bytes(error.response.body)) from None
+        except (WebSocketException, OSError, ValueError) as error:
+            # A redirection to another host raises the ValueError.
             raise _unreachable(error) from None
 
     def demote(self, role: Role, host: str) -> None:
@@ -161,12 +165,12 @@ class Cluster:
         def has_ended() -> bool:
             return self.is_closed or is_stopped()
 
-        deadline = monotonic() + (self.timeout if seconds is None else seconds)
+        deadline = self.clock.now() + (self.timeout if seconds is None else seconds)
         pauses = iter(_RENEWAL_PAUSES_SECONDS if self._tokens.is_supplied else ())
         tried = 0
         while True:
             pause = next(pauses, math.inf)
-            race = _Race(self._order[role], attempt, hedge_seconds)
+            race = _Race(self._order[role], attempt, hedge_seconds, self.clock)
             try:
                 await self._renew(tried, has_ended)
                 tried = self._tokens.number
@@ -176,11 +180,11 @@ class Cluster:
                 if race.refuser is not None:
                     # The fault may be the host's, whose clock or tokens may differ from those of the others.
                     self.demote(role, race.refuser)
-                if not wants_new_token(error) or monotonic() + pause >= deadline:
+                if not wants_new_token(error) or self.clock.now() + pause >= deadline:
                     raise
             finally:
                 race.end(discard)
-            await asyncio.sleep(pause)
+            await self.clock.sleep(pause)
         for passed in race.hosts[: race.hosts.index(host)]:
             self.demote(role, passed)
         return result
@@ -191,7 +195,9 @@ class Cluster:
             raise ClosedError
         if task := self._tokens.renew(refused):
             while not task.done():
-                await asyncio.wait([task], timeout=_STOP_POLL_SECONDS)
+                await asyncio.wait([task], timeout=POLL_SECONDS)
+                # The supplier's time counts against the call's.
+                self.clock.now()
                 if has_ended():
                     raise ClosedError
             if error := task.result():
@@ -202,7 +208,10 @@ class Cluster:
 class _Race(Generic[R]):
     """One call. Each host that has joined is tried again and again, so that no host waits for another."""
 
-    def __init__(self, hosts: list[str], attempt: Callable[[str], Awaitable[R]], hedge_seconds: float) -> None:
+    def __init__(
+        self, hosts: list[str], attempt: Callable[[str], Awaitable[R]], hedge_seconds: float, clock: Clock
+    ) -> None:
+        self.clock = clock
         self.hosts = list(hosts)
         self.refuser: str | None = None
         """The host that has ended the race by refusing the token."""
@@ -218,10 +227,10 @@ class _Race(Generic[R]):
     ) -> tuple[str, R]:
         unasked = list(self.hosts)
         objection: SynodError | None = None
-        while (self._tasks or unasked) and monotonic() < deadline:
+        while (self._tasks or unasked) and self.clock.now() < deadline:
             if is_stopped():
                 raise ClosedError
-            if unasked and monotonic() >= self._join_at:
+            if unasked and self.clock.now() >= self._join_at:
                 self._join(unasked.pop(0))
             await self._wait(min(deadline, self._join_at if unasked else math.inf))
             for task in [task for task in self._tasks if task.done()]:
@@ -236,7 +245,7 @@ class _Race(Generic[R]):
                         raise
                     # Hosts may differ in their tokens, in what they retain, and for a while in their log.
                     objection = objection or error
-                    deadline = min(deadline, monotonic() + _SECOND_OPINION_SECONDS)
+                    deadline = min(deadline, self.clock.now() + _SECOND_OPINION_SECONDS)
                 self._join_at = 0
         reasons = "; ".join(f"{host}: {self._reasons.get(host, 'no answer')}" for host in self.hosts)
         unavailable = UnavailableError(f"no host serves {role} ({reasons})")
@@ -247,11 +256,11 @@ class _Race(Generic[R]):
         task = asyncio.create_task(self._persist(host))
         task.add_done_callback(lambda _: self._changed.set())
         self._tasks[task] = host
-        self._join_at = monotonic() + self._hedge_seconds
+        self._join_at = self.clock.now() + self._hedge_seconds
         self._hedge_seconds = min(self._hedge_seconds, HEDGE_SECONDS)
 
     async def _wait(self, until: float) -> None:
-        seconds = min(until - monotonic(), _STOP_POLL_SECONDS)
+        seconds = min(until - self.clock.now(), POLL_SECONDS)
         timer = asyncio.get_running_loop().call_later(seconds, self._changed.set)
         try:
             await self._changed.wait()
@@ -293,26 +302,6 @@ class _Race(Generic[R]):
 async def cancel(tasks: Iterable[asyncio.Task[Any]]) -> None:
     """Cancels tasks, and waits until they have ended."""
     await asyncio.gather(*[task for task in list(tasks) if task.cancel() or task.done()], return_exceptions=True)
-
-
-def _refusal(status: int, body: bytes) -> SynodError | HostError:
-    if status in (404, 405):
-        reason = f"it is not that kind of service (status {status})"
-        with suppress(ValueError, LookupError, TypeError):
-            reason += f": {json.loads(body)['detail']}"
-        absent = HostError(reason, is_lasting=True)
-        absent.is_absent = True
-        return absent
-    try:
-        problem = json.loads(body)
-        return error_of(problem["type"].removeprefix("urn:synod:problem:"), problem)
-    except (ValueError, LookupError, TypeError, AttributeError):
-        # A proxy has answered, or a server that expects TLS.
-        if status in (401, 403):
-            return (token_error if status == 401 else AuthError)(f"the call is refused with status {status}")
-        if status == 400:
-            return HostError("status 400 without a problem document; it may expect synods://", is_lasting=True)
-        return HostError(f"status {status} without a problem document")
 
 
 def _unreachable(error: Exception) -> HostError:

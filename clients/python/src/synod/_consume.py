@@ -9,7 +9,7 @@ from contextlib import suppress
 from time import monotonic
 from typing import Generic, TypeVar
 
-from ._append import Append, Move, check_name, encode
+from ._append import Append, Encoded, Move, check_name, encode
 from ._claim import Claim, Terms, fault_of
 from ._cluster import ClosedError, logger
 from ._consumer_calls import ConsumerCalls, State, Target
@@ -28,6 +28,7 @@ from ._history import Entry
 from ._position import Position, instance_of, place_of
 from ._reader import Reader
 from ._session import Session, checked
+from ._sessions import Sessions
 
 T = TypeVar("T")
 
@@ -66,7 +67,7 @@ class Consuming(Generic[T]):
     """One thread or task at a time runs a consumer. Any thread may close it."""
 
     def __init__(
-        self, session: Session[T], name: str, streams: tuple[str, ...], lease: float, hung_after: float
+        self, sessions: Sessions[T], name: str, streams: tuple[str, ...], lease: float, hung_after: float
     ) -> None:
         check_name("consumer", name)
         if not isinstance(lease, int | float) or not 1 <= lease <= 3_600:
@@ -74,8 +75,9 @@ class Consuming(Generic[T]):
         if not isinstance(hung_after, int | float) or not hung_after > 0:
             raise InvalidRequestError(f"hung_after is {hung_after!r}; it must be a positive number of seconds")
         self.epoch = 0
-        self._session = session
-        self._calls = ConsumerCalls(session.cluster, session.writer, name, streams)
+        self._sessions = sessions
+        self._name = name
+        self._streams = streams
         self._lease = lease
         self._hung_after = hung_after
         self._is_closed = False
@@ -84,8 +86,13 @@ class Consuming(Generic[T]):
     def close(self) -> None:
         self._is_closed = True
 
-    def _is_stopped(self) -> bool:
-        return self._is_closed or self._session.writer.is_closing
+    @property
+    def _session(self) -> Session[T]:
+        return self._sessions.current()
+
+    @property
+    def _calls(self) -> ConsumerCalls:
+        return ConsumerCalls(self._session.cluster, self._session.writer, self._name, self._streams)
 
     async def position(self) -> Position | None:
         return (await self._session.bridge.run(self._calls.state())).position
@@ -112,21 +119,42 @@ class Consuming(Generic[T]):
 
     async def _run(self, step: Callable[[Entry[T]], Awaitable[Append[T] | None]]) -> None:
         owner = f"{socket.gethostname()[:64]}:{os.getpid()}/{secrets.token_hex(8)}"
-        terms = Terms(owner, self._lease, self._hung_after, self._is_stopped)
-        while not self._is_stopped():
-            claim = Claim(self._calls, terms, self._session.claims)
+        if self._sessions.is_closed:
+            return
+        session, calls = self._session, self._calls
+        terms = Terms(owner, self._lease, self._hung_after, lambda: self._is_closed or session.is_ending)
+        while not terms.is_stopped():
+            claim = Claim(calls, terms, session.claims)
             try:
-                if granted := await self._session.bridge.run(claim.acquire()):
+                if granted := await session.bridge.run(claim.acquire()):
                     self.epoch = claim.epoch
                     self._warn_if_unowned()
-                    await _Run(self._session, self._calls, claim, granted, step).to_the_end()
+                    await _Run(self._sessions, calls, claim, granted, step).to_the_end()
+                    if claim.is_lost and not session.is_ending:
+                        self._warn_of_loss(claim)
             except ClosedError:
-                if not self._session.writer.is_closing:
+                if not session.is_ending:
                     raise
             finally:
+                # An interruption may have come between the beginning of a handler and its `try`.
+                claim.end(has_succeeded=False)
                 # A log that is closed has released its consumers.
                 with suppress(ClosedError):
-                    await self._session.bridge.run(claim.release())
+                    await session.bridge.run(claim.release())
+
+    def _warn_of_loss(self, claim: Claim) -> None:
+        seconds = claim.longest_handling_seconds
+        advice = (
+            f" A handler took {seconds:.1f} s, with lease={self._lease:g}. If it blocks the event loop"
+            " or holds the GIL, the lease is not renewed; raise the option lease."
+        )
+        logger.warning(
+            "The consumer %r has lost its claim of epoch %d, so its last values may be handled again.%s",
+            self._name,
+            claim.epoch,
+            # A handler may begin when a third of the lease has passed.
+            advice if seconds >= self._lease * 2 / 3 else "",
+        )
 
     def _warn_if_unowned(self) -> None:
         if not self.epoch and not self._has_warned:
@@ -134,7 +162,7 @@ class Consuming(Generic[T]):
             logger.warning(
                 "The consumer %r has no owner, because the cluster is below protocol level 5."
                 " Run only one instance of it.",
-                self._calls.name,
+                self._name,
             )
 
 
@@ -143,13 +171,14 @@ class _Run(Generic[T]):
 
     def __init__(
         self,
-        session: Session[T],
+        sessions: Sessions[T],
         calls: ConsumerCalls,
         claim: Claim,
         granted: State,
         step: Callable[[Entry[T]], Awaitable[Append[T] | None]],
     ) -> None:
-        self._session = session
+        self._sessions = sessions
+        self._session = sessions.current()
         self._name = calls.name
         self._streams = calls.streams
         self._claim = claim
@@ -161,6 +190,13 @@ class _Run(Generic[T]):
         """The position after the last value that was handled, unless that position is stored."""
         self._present: Entry[T] | None = None
         """The value that is being handled, or whose result is being written."""
+        claim.last_move = self._last_move
+
+    def _last_move(self) -> Encoded | None:
+        # This runs on the event loop. `_move` writes the fields in the other order, so the move never goes backwards.
+        start = self._stored
+        to = self._handled
+        return encode(self._session.codec, Append(), Move(self._name, start, to, self._claim.epoch)) if to else None
 
     async def to_the_end(self) -> None:
         """Returns when the consumer is stopped, or when it should be claimed again."""
@@ -168,7 +204,7 @@ class _Run(Generic[T]):
         try:
             await self._consume()
         except Exception as error:
-            if isinstance(error, ClosedError) and self._session.writer.is_closing:
+            if isinstance(error, ClosedError) and self._session.is_ending:
                 return
             # The next run begins with the value that has failed.
             try:
@@ -199,7 +235,7 @@ class _Run(Generic[T]):
         claim = self._claim
         fence = {"consumer": self._name, "epoch": claim.epoch} if claim.epoch else None
         reader = Reader(self._session.cluster, self._streams, claim.is_interrupted, fence)
-        following = Following(self._session, self._streams, self._stored or "earliest", None, reader)
+        following = Following(self._sessions, self._streams, self._stored or "earliest", None, reader)
         while not claim.is_interrupted():
             try:
                 self._present = await following.poll()
@@ -223,12 +259,13 @@ class _Run(Generic[T]):
                 continue
             try:
                 result = await self._step(entry)
+                if result is None:
+                    self._handled = entry.position.next
             except BaseException:
                 claim.end(has_succeeded=False)
                 raise
             claim.end(has_succeeded=True)
             if result is None:
-                self._handled = entry.position.next
                 return
             if await self._move(entry.position.next, result):
                 self._pace.on_moved(monotonic(), is_idle=False)
@@ -245,7 +282,8 @@ class _Run(Generic[T]):
             self._pace.on_moved(monotonic(), is_idle=is_idle)
 
     async def _store_handled(self) -> None:
-        if self._handled:
+        # When the log ends, the release stores the position.
+        if self._handled and not self._session.is_ending:
             await self._move(self._handled, Append(), is_last=True)
 
     async def _move(self, to: Position, result: Append[T], *, is_last: bool = False) -> bool:
@@ -274,11 +312,12 @@ class _Run(Generic[T]):
                         raise
                 claim.is_lost = True
             except (NotSubmittedError, UnknownOutcomeError) as error:
-                if is_last or (claim.is_interrupted() and not claim.is_lost and not self._session.writer.is_closing):
+                if is_last or (claim.is_interrupted() and not claim.is_lost and not self._session.is_ending):
                     self._handled = None
                     raise
                 may_be_done |= isinstance(error, UnknownOutcomeError)
                 logger.warning("The consumer %r cannot store its position, and tries again: %s", self._name, error)
                 await self._session.bridge.run(asyncio.sleep(_PAUSE_SECONDS_MAX))
-        self._stored, self._handled = to, None
+        self._handled = None
+        self._stored = to
         return True

@@ -46,7 +46,7 @@ class ConsumerCalls:
         self.cluster = cluster
         self.name = name
         self.streams = streams
-        self._writer = writer
+        self.writer = writer
 
     async def state(self) -> State:
         return await self.cluster.ask("reads", self._state_at)
@@ -81,6 +81,8 @@ class ConsumerCalls:
                     state = await self._state_at(host)
                     if verb == "claim" and (state.epoch is None or problem == "not-upgraded"):
                         return State(state.log, state.position)
+                    if problem == "not-found":
+                        raise HostError("a host of 0.4.0 has answered, and a balancer may choose another") from None
                 raise
 
         return await self.cluster.ask("reads", attempt, seconds=seconds, hedge_seconds=hedge_seconds)
@@ -102,7 +104,7 @@ class ConsumerCalls:
         while start or to:
             try:
                 append = encode(JSON, Append(), Move(self.name, start, to))
-                await self._writer.outcome(await self._writer.put(append, is_awaited=True))
+                await self.writer.write(append)
                 return
             except ConflictError as error:
                 if monotonic() >= deadline:
@@ -127,6 +129,8 @@ class ConsumerCalls:
             if to is not None or _problem_of(error) != "not-found":
                 why = str(error) or "no answer"
                 raise UnknownOutcomeError(f"the consumer may be changed, or may yet be: {why}") from None
+            # Either the consumer does not exist, or a balancer has passed the call to a host of 0.4.0.
+            return (await self.state()).position is None
         return True
 
     async def _post(self, host: str, verb: str, members: dict[str, object]) -> State:

@@ -10,7 +10,7 @@ from ._errors import UnavailableError
 from ._history import Entry, Page, decode
 from ._position import Position, instance_of
 from ._reader import Reader, Start, TimeGate, check_start
-from ._session import Session
+from ._sessions import Sessions
 
 T = TypeVar("T")
 
@@ -26,7 +26,7 @@ class Following(Generic[T]):
 
     def __init__(
         self,
-        session: Session[T],
+        sessions: Sessions[T],
         streams: tuple[str, ...],
         start: Start,
         on_current: Callable[[], object] | None,
@@ -35,8 +35,9 @@ class Following(Generic[T]):
         check_start(start)
         self.is_closed = False
         self.next = start if isinstance(start, Position) else None
-        self._session = session
-        self._reader = reader or Reader(session.cluster, streams, lambda: self.is_closed)
+        self._sessions = sessions
+        self._streams = streams
+        self._reader = reader
         self._on_current = on_current
         self._start = start
         self._gate = TimeGate(start)
@@ -65,7 +66,7 @@ class Following(Generic[T]):
         return None
 
     def has_ended(self) -> bool:
-        return self.is_closed or self._session.cluster.is_closed
+        return self.is_closed or self._sessions.is_closed or self._sessions.current().cluster.is_closed
 
     async def poll(self) -> Entry[T] | None:
         """Returns the next value, or `None` if a request has brought none."""
@@ -76,17 +77,19 @@ class Following(Generic[T]):
             return None
         raw, after = self._values.popleft(), self._page.next
         self.next = Position(after.log, raw["instance"], raw["index"] + 1) if self._values else after
-        return decode(self._session.codec, after.log, raw)
+        return decode(self._sessions.codec, after.log, raw)
 
     async def _tell_if_current(self) -> None:
         if not self._has_caught_up and self._has_reached_end():
             self._has_caught_up = True
             if self._on_current:
-                await self._session.bridge.resolve(self._on_current())
+                await self._sessions.current().bridge.resolve(self._on_current())
 
     async def _fetch(self) -> None:
         try:
-            page = self._gate.admit(await self._session.bridge.run(self._next_page()))
+            session = self._sessions.current()
+            reader = self._reader or Reader(session.cluster, self._streams, lambda: self.is_closed)
+            page = self._gate.admit(await session.bridge.run(self._next_page(reader)))
         except ClosedError:
             return
         except UnavailableError as error:
@@ -110,13 +113,13 @@ class Following(Generic[T]):
         is_short = self._page is not None and instance_of(page.next) <= self._page.last_instance
         return is_short or not self.is_current
 
-    async def _next_page(self) -> Page:
+    async def _next_page(self, reader: Reader) -> Page:
         if self._end is None or monotonic() - self._progress_at > _DOUBT_SECONDS:
-            self._end = await self._reader.end()
+            self._end = await reader.end()
             self._progress_at = monotonic()
         if self._start == "latest":
             self._start = self._end
-        page = await self._reader.page(self._start, self._end, _WAIT_SECONDS if self._has_caught_up else 0)
+        page = await reader.page(self._start, self._end, _WAIT_SECONDS if self._has_caught_up else 0)
         if page.next.log != self._end.log:
             self._end = None
         if page.next != self._start:

@@ -1,6 +1,7 @@
 """Keeps appends until they have an outcome, and decides what is sent, sent again, or given up. It does no I/O."""
 
 import asyncio
+import math
 from collections import deque
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -30,7 +31,11 @@ class Ticket:
     """One call's append, and later its outcome."""
 
     append: Encoded
-    deadline: float
+    is_submitted: bool
+    """Whether the call returns before the outcome, so that `flush` has to report a failure."""
+    deadline: float = math.inf
+    is_awaited: bool = False
+    """Whether a caller waits for the outcome, or has got it."""
     outcome: Position | SynodError | None = None
     settled: asyncio.Event | None = None
     """Made by the first task that waits for the outcome."""
@@ -63,8 +68,6 @@ class Outbox:
     each value a fast writer would make it forget, within seconds, the keys on which everybody's retries rely.
     Only one such batch is under way, while the next one fills. A service may refuse a frame and take the following
     one, so a second batch could overtake the first.
-
-    Any thread may add to `waiting`. All else is for one thread.
     """
 
     def __init__(self, settle: Callable[[list[Ticket]], None]) -> None:

@@ -4,7 +4,6 @@ import asyncio
 import json
 import math
 import secrets
-from time import monotonic
 
 from websockets import CloseCode
 from websockets.asyncio.client import ClientConnection
@@ -24,6 +23,7 @@ class Pipeline:
 
     def __init__(self, cluster: Cluster, outbox: Outbox) -> None:
         self._cluster = cluster
+        self._clock = cluster.clock
         self._outbox = outbox
         self._path = f"/ws/submit?keys={secrets.token_hex(16)}"
         self._may_send = asyncio.Event()
@@ -43,17 +43,17 @@ class Pipeline:
 
     async def run(self) -> None:
         while True:
-            seconds = await self._await_work() - monotonic()
+            seconds = await self._await_work() - self._clock.now()
             try:
                 host, socket = await self._cluster.ask(
                     "appends", self._open, seconds=seconds, discard=lambda link: link[1].transport.abort()
                 )
             except SynodError as error:
                 # An error before the deadline is one that waiting does not cure, such as a wrong token.
-                is_late = (self._outbox.deadline() or 0) <= monotonic()
+                is_late = (self._outbox.deadline() or 0) <= self._clock.now()
                 if is_late and self._troubles:
                     error = UnavailableError(f"{error}; before that, {'; '.join(self._troubles)}")
-                self._outbox.give_up(monotonic() if is_late else math.inf, error)
+                self._outbox.give_up(self._clock.now() if is_late else math.inf, error)
                 self._outdated.clear()
                 continue
             try:
@@ -68,9 +68,9 @@ class Pipeline:
                 continue
             finally:
                 socket.transport.abort()
-            await asyncio.sleep(min(0.05 * self._failures, 0.5))
+            await self._clock.sleep(min(0.05 * self._failures, 0.5))
             self._failures += 1
-            self._outbox.give_up(monotonic(), UnavailableError(f"the time is up ({'; '.join(self._troubles)})"))
+            self._outbox.give_up(self._clock.now(), UnavailableError(f"the time is up ({'; '.join(self._troubles)})"))
 
     async def _await_work(self) -> float:
         while (deadline := self._outbox.deadline()) is None:
@@ -131,5 +131,5 @@ class Pipeline:
             self._silent_ticks = self._silent_ticks + 1 if self._outbox.in_flight else 0
             if self._silent_ticks > min(_SILENT_TICKS_MIN << min((self._failures + 1) // 2, 8), _SILENT_TICKS_MAX):
                 raise HostError(f"no outcome for {self._silent_ticks * _TICK_SECONDS:.0f} s")
-            if (self._outbox.deadline() or math.inf) <= monotonic():
+            if (self._outbox.deadline() or math.inf) <= self._clock.now():
                 raise HostError("no outcome in time")

@@ -1,11 +1,10 @@
 """The plain API, whose calls block."""
 
-import atexit
 import inspect
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from types import EllipsisType, TracebackType
-from typing import Any, Generic, Self, TypeVar, overload
+from typing import Any, Generic, Self, TypeVar, cast, overload
 
 from ._append import Append, Conditions, Names, Value, encode, names_of
 from ._cluster import ClosedError
@@ -14,15 +13,16 @@ from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._errors import InvalidRequestError
+from ._exit import promise_flush
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
 from ._position import Position
 from ._reader import Start
 from ._session import Session, exact_selection, selection
+from ._sessions import Sessions
 from ._thread import LoopThread, finish
 from ._update import Updating
-from ._writer import Writer
 
 T = TypeVar("T")
 
@@ -36,7 +36,7 @@ def connect(
 def connect(
     connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30, tokens: Callable[[], str] | None = None
 ) -> "Log[Any]":
-    """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...`.
+    """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...[/prefix]`.
 
     `synods://` uses TLS, and `?ca=FILE` names a private authority. A malformed string raises `InvalidRequestError`.
     The hosts are not contacted before the first call. `timeout` says for how many seconds an append, or one request
@@ -49,20 +49,20 @@ def connect(
 
 
 class Log(Generic[T]):
-    """A cluster's log, from `connect`. Threads may share it. Close it, or use it in a `with` statement."""
+    """A cluster's log, from `connect`. Threads and forked processes may share it. Close it, or use `with`."""
 
     def __init__(
         self, connection: str, codec: Codec[T], timeout: float, tokens: Callable[[], str] | None = None
     ) -> None:
         if inspect.iscoroutinefunction(tokens):
             raise InvalidRequestError("an async supplier of tokens needs the log of synod.aio")
-        self._session = Session(connection, codec, timeout, tokens, self._start_thread)
-        # The loop's thread is a daemon, and would end with the appends that are still under way.
-        atexit.register(self.close)
+        self._sessions = Sessions(connection, codec, timeout, tokens, LoopThread, lambda: None)
+        # The first call may come while Python exits, when it starts no more threads.
+        self._sessions.current()
 
-    def _start_thread(self) -> LoopThread:
-        self._thread = LoopThread()
-        return self._thread
+    @property
+    def _session(self) -> Session[T]:
+        return self._sessions.current()
 
     def append(
         self,
@@ -81,7 +81,7 @@ class Log(Generic[T]):
         After the log's timeout, the call raises `NotSubmittedError` or `UnknownOutcomeError`.
         """
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
-        return self._session.writer.outcome_blocking(self._put(append, is_awaited=True))
+        return finish(self._session.write(encode(self._sessions.codec, append)))
 
     def submit(
         self,
@@ -93,26 +93,27 @@ class Log(Generic[T]):
     ) -> "Receipt":
         """Like `append`, but does not wait for the outcome. It blocks only while too many appends have none."""
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
-        return Receipt(self._session.writer, self._put(append, is_awaited=False))
-
-    def _put(self, append: Append[T], *, is_awaited: bool) -> Ticket:
-        self._thread.require_own_process()
-        return self._session.writer.put_blocking(encode(self._session.codec, append), is_awaited=is_awaited)
+        session, encoded = self._session, encode(self._sessions.codec, append)
+        ticket = session.writer.offer(encoded) or finish(session.bridge.run(session.writer.submit(encoded)))
+        receipt = Receipt(session, ticket)
+        if not promise_flush():
+            receipt.result()
+        return receipt
 
     def flush(self) -> None:
         """Waits until all earlier appends have an outcome, and raises the first failure that no receipt has raised."""
-        self._thread.block_on(self._session.writer.flush())
+        finish(self._session.bridge.run(self._session.writer.flush()))
 
     def stream(self, *names: str) -> "Stream[T]":
         """Selects up to 16 streams. A name that ends in `*` is a prefix. No name at all selects the whole log."""
-        return Stream(self._session, selection(names))
+        return Stream(self._sessions, selection(names))
 
     def stream_named(self, *names: str) -> "Stream[T]":
         """Selects 1 to 16 streams by their exact names. Use it for names that are made of input.
 
         It never takes a name as a prefix. No stream's name ends in `*`, so such a name raises `InvalidRequestError`.
         """
-        return Stream(self._session, exact_selection(names))
+        return Stream(self._sessions, exact_selection(names))
 
     def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
         """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
@@ -151,12 +152,12 @@ class Log(Generic[T]):
         Standbys wait `lease` seconds (1 to 3,600) for a silent owner. A function that has had one value for
         `hung_after` seconds is reported as hung.
         """
-        return Consumer(Consuming(self._session, name, selection(names_of(streams)), lease, hung_after))
+        return Consumer(Consuming(self._sessions, name, selection(names_of(streams)), lease, hung_after))
 
     def close(self) -> None:
         """Does what `flush` does, and then ends the connections, the followers and the consumers.
 
-        A consumer does not store its position then. It is released if its function returns within 1 s.
+        A consumer stores its position. It is released if its function returns within 1 s.
         """
         self.__exit__(None, None, None)
 
@@ -164,23 +165,22 @@ class Log(Generic[T]):
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
-        atexit.unregister(self.close)
-        if self._thread.is_forked():
-            return
-        try:
-            with suppress(ClosedError):
-                self._thread.block_on(self._session.close(error))
-        finally:
-            self._thread.stop()
+        if session := self._sessions.close():
+            thread = cast(LoopThread, session.bridge)
+            try:
+                with suppress(ClosedError):
+                    thread.block_on(session.close(error))
+            finally:
+                thread.join()
 
 
 class Receipt:
     """The coming outcome of `Log.submit`."""
 
-    __slots__ = ("_ticket", "_writer")
+    __slots__ = ("_session", "_ticket")
 
-    def __init__(self, writer: Writer, ticket: Ticket) -> None:
-        self._writer = writer
+    def __init__(self, session: Session[Any], ticket: Ticket) -> None:
+        self._session = session
         self._ticket = ticket
 
     def done(self) -> bool:
@@ -189,7 +189,13 @@ class Receipt:
 
     def result(self) -> Position:
         """Waits for the outcome, and returns or raises what `append` would."""
-        return self._writer.outcome_blocking(self._ticket)
+        if not self.done():
+            try:
+                return finish(self._session.bridge.run(self._session.writer.outcome(self._ticket)))
+            except ClosedError:
+                if not self.done():
+                    raise
+        return self._session.writer.result(self._ticket)
 
 
 class Stream(Generic[T]):
@@ -200,17 +206,24 @@ class Stream(Generic[T]):
     `LogGoneError` if retention may have dropped values of these streams.
     """
 
-    def __init__(self, session: Session[T], names: tuple[str, ...]) -> None:
-        self._session = session
+    def __init__(self, sessions: Sessions[T], names: tuple[str, ...]) -> None:
+        self._sessions = sessions
         self._names = names
 
     def read(self, start: Start = None) -> History[T]:
         """Reads up to the present. The result has every value whose append had returned, in any process."""
-        return finish(self._session.read(self._names, start))
+        return finish(self._sessions.current().read(self._names, start))
+
+    def read_last(self, count: int) -> list[Entry[T]]:
+        """Reads the newest `count` (1 or more) values that are retained, newest first. It is as current as `read`.
+
+        An atomic append is never split, so the result may have more values.
+        """
+        return finish(self._sessions.current().read_last(self._names, count))
 
     def follow(self, start: Start = None, *, on_current: Callable[[], object] | None = None) -> "Follower[T]":
         """Iterates over the values, and waits for more at the end. `on_current` is called when it has caught up."""
-        return Follower(Following(self._session, self._names, start, on_current))
+        return Follower(Following(self._sessions, self._names, start, on_current))
 
     def update(self, decide: Callable[[History[T]], Append[T] | None], start: Start = None) -> Position | None:
         """Reads the streams, and writes what `decide` returns on the condition that they are unchanged.
@@ -221,7 +234,7 @@ class Stream(Generic[T]):
         The first history has all that this client has written or read, but may lack the newest values of others. If
         `decide` returns `None` or raises on such a history, it is called again. Updates of one stream take turns.
         """
-        return finish(Updating(self._session, self._names, decide, start).run())
+        return finish(Updating(self._sessions.current(), self._names, decide, start).run())
 
 
 class Follower(Iterator[Entry[T]]):

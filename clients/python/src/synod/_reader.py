@@ -219,6 +219,34 @@ class Reader:
             pages.append(await self.page(following, end, finds_erasures=True))
         return TimeGate(start).admit(joined(pages))
 
+    async def read_last(self, count: int) -> tuple[str, list[dict[str, Any]]]:
+        """Returns the log's id, and its newest values, newest first."""
+        values: list[dict[str, Any]] = []
+
+        def query(before: str) -> dict[str, Any]:
+            limit = min(count - len(values), _PAGE_VALUES)
+            return {"stream": self._streams, "order": "newest", "from": before, "limit": limit}
+
+        async def older(host: str) -> Any:
+            answer = await self._cluster.get(host, "/api/values", query(page["next"]) | {"log": end.log})
+            if answer["logId"] != end.log:
+                raise OtherLogError("the log was restored during the read; read again")
+            if answer["lastInstance"] < page["lastInstance"]:
+                raise HostError("it is behind")
+            return answer
+
+        page, end = await self._cluster.ask(
+            "reads", lambda host: self._get_confirmed(host, "/api/values", query("latest"))
+        )
+        self._cluster.mark.raise_to(end.log, page["lastInstance"])
+        while True:
+            values += page["values"]
+            if len(values) >= count or position_at(end.log, page["next"]) <= Position(
+                end.log, page["firstInstance"], 0
+            ):
+                return end.log, values
+            page = await self._cluster.ask("reads", older)
+
 
 def _has_reached(page: dict[str, Any], end: Position) -> bool:
     return bool(page["logId"] == end.log and page["lastInstance"] + 1 >= instance_of(end))

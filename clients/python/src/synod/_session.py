@@ -6,25 +6,27 @@ blocks on an event loop in another thread, so there these coroutines finish with
 """
 
 import asyncio
-import math
+import os
 from collections.abc import Awaitable, Callable, Coroutine
+from contextlib import AsyncExitStack, suppress
 from typing import Any, Generic, Protocol, TypeVar
 
-from ._address import Address
 from ._append import Append, Encoded, check_name, check_whole_streams
 from ._claim import Claim
 from ._cluster import Cluster
 from ._codec import Codec
-from ._errors import InvalidRequestError
-from ._history import History, StreamPage, decode_history
+from ._errors import InvalidRequestError, SynodError
+from ._history import Entry, History, StreamPage, decode, decode_history
 from ._position import Position
 from ._reader import Reader, Start, check_start
-from ._tokens import Supplier
 from ._turns import Queues
 from ._writer import Writer
 
 T = TypeVar("T")
 R = TypeVar("R")
+
+_INTERRUPTED_SECONDS = 2.0
+"""How long submitted appends may hold up a caller after Ctrl-C or a cancellation."""
 
 
 class Bridge(Protocol):
@@ -39,44 +41,95 @@ class Bridge(Protocol):
     async def resolve(self, result: R | Awaitable[R]) -> R:
         """Takes what a function of the caller has returned."""
 
+    def start(self, on_loop_end: Callable[[], Awaitable[None]]) -> None:
+        """Begins to serve. `on_loop_end` runs if the loop's owner shuts it down before `stop`."""
+
+    def stop(self) -> None:
+        """Says, on the event loop, that the session is closed."""
+
 
 class Session(Generic[T]):
-    """The connection behind a `Log`."""
+    """The connections of a `Log` in one process and on one event loop."""
 
-    def __init__(
-        self, connection: str, codec: Codec[T], timeout: float, tokens: Supplier | None, bridge: Callable[[], Bridge]
-    ) -> None:
-        if not 0 < timeout < math.inf:
-            raise InvalidRequestError(f"timeout is {timeout}; it must be a positive number of seconds")
+    def __init__(self, codec: Codec[T], cluster: Cluster, bridge: Bridge) -> None:
         self.codec = codec
-        self.cluster = Cluster(Address.parse(connection), timeout, tokens)
-        self.bridge = bridge()
-        self.writer = Writer(self.cluster, self.bridge.loop)
+        self.cluster = cluster
+        self.bridge = bridge
+        self.process = os.getpid()
+        self.writer = Writer(cluster, bridge.loop)
         self.queues: Queues = {}
         self.claims: set[Claim] = set()
+        self.is_ending = False
+        """Whether consumers have to stop."""
+        self.on_closed: Callable[[Session[T]], None] = lambda _: None
+        self._retiring: asyncio.Task[None] | None = None
+        bridge.start(self._close_unattended)
 
     async def close(self, leaving: BaseException | None) -> None:
         """Runs on the event loop. `leaving` is the exception that ends the caller's `with` block."""
-        self.writer.refuse_more()
+        self._refuse_more()
         try:
-            if leaving is None or isinstance(leaving, Exception):
+            if leaving is None or (isinstance(leaving, SystemExit) and leaving.code in (None, 0)):
                 await self.writer.flush()
-        except Exception as failure:
-            if leaving is None:
-                raise
-            leaving.add_note(f"An append that was submitted earlier has failed too: {failure!r}")
+            elif isinstance(leaving, Exception):
+                try:
+                    await self.writer.flush()
+                except SynodError as failure:
+                    leaving.add_note(f"An append that was submitted earlier has failed too: {failure!r}")
+            elif not isinstance(leaving, KeyboardInterrupt | asyncio.CancelledError):
+                await self.writer.drain()
         finally:
-            await self.writer.close()
-            try:
-                await asyncio.gather(*[claim.release() for claim in self.claims])
-            finally:
-                await self.cluster.close()
+            await self._end()
+
+    def _refuse_more(self) -> None:
+        self.is_ending = True
+        self.writer.refuse_more()
+
+    async def _end(self) -> None:
+        async with AsyncExitStack() as last:
+            last.callback(self.bridge.stop)
+            last.callback(self.on_closed, self)
+            last.push_async_callback(self.cluster.close)
+            last.push_async_callback(self.writer.close)
+            with suppress(TimeoutError):
+                async with asyncio.timeout(_INTERRUPTED_SECONDS):
+                    await self.writer.drain(only_submitted=True)
+            await self._release()
+
+    async def _release(self) -> None:
+        await asyncio.gather(*[claim.release() for claim in self.claims])
+
+    async def _close_unattended(self) -> None:
+        # If the end of the loop cancels this wait, the bridge calls the method again.
+        self._refuse_more()
+        await self.writer.drain()
+        await self._end()
+
+    def retire(self) -> None:
+        """Lets the session close by itself. It does not wait, so any thread and the garbage collector may call it."""
+
+        def begin() -> None:
+            if not self.writer.is_closing:
+                self._retiring = asyncio.create_task(self._close_unattended())
+
+        with suppress(RuntimeError):
+            self.bridge.loop.call_soon_threadsafe(begin)
+
+    async def wind_down(self, *, stops_consumers: bool) -> None:
+        """Runs on the event loop, before the process ends."""
+        self.is_ending |= stops_consumers
+        await self.writer.drain()
+        if stops_consumers:
+            await self._release()
 
     async def write(self, append: Encoded) -> Position:
-        async def on_loop() -> Position:
-            return await self.writer.outcome(await self.writer.put(append, is_awaited=True))
+        return await self.bridge.run(self.writer.write(append))
 
-        return await self.bridge.run(on_loop())
+    async def read_last(self, streams: tuple[str, ...], count: int) -> list[Entry[T]]:
+        if not isinstance(count, int) or count < 1:
+            raise InvalidRequestError(f"count is {count!r}; it must be a whole number, 1 or more")
+        log, values = await self.bridge.run(Reader(self.cluster, streams).read_last(count))
+        return [decode(self.codec, log, raw) for raw in values]
 
     async def read(self, streams: tuple[str, ...], start: Start) -> History[T]:
         check_start(start)

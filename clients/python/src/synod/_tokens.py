@@ -1,16 +1,15 @@
 """The token that requests carry. It is fixed, or comes from a supplier."""
 
 import asyncio
-import concurrent.futures
 import inspect
 import math
 import re
-import threading
 from collections.abc import Awaitable, Callable
 from time import monotonic
 from typing import TypeAlias
 
 from ._errors import AuthError, InvalidRequestError, token_error
+from ._native import in_thread
 
 Supplier: TypeAlias = Callable[[], str | Awaitable[str]]
 
@@ -19,14 +18,17 @@ _FRESH_SECONDS = 1.0
 """New connections share an answer of this age, so that an outage of the hosts does not flood the token's provider."""
 
 
+def check_supplier(fixed: str | None, supplier: Supplier | None) -> None:
+    if supplier is not None and not callable(supplier):
+        raise InvalidRequestError("tokens must be a function; a fixed token belongs in the connection string")
+    if supplier is not None and fixed is not None:
+        raise InvalidRequestError("the connection string has a token, and tokens supplies others; give only one")
+
+
 class Tokens:
     """All calls that wait for a token share one answer of the supplier. The coroutines run on one event loop."""
 
     def __init__(self, fixed: str | None, supplier: Supplier | None, timeout: float) -> None:
-        if supplier is not None and not callable(supplier):
-            raise InvalidRequestError("tokens must be a function; a fixed token belongs in the connection string")
-        if supplier is not None and fixed is not None:
-            raise InvalidRequestError("the connection string has a token, and tokens supplies others; give only one")
         self.is_supplied = supplier is not None
         self._supplier = supplier
         # The supplier gets less time than a call, so that its silence is not blamed on the hosts.
@@ -57,7 +59,8 @@ class Tokens:
         limit = asyncio.timeout(self._supply_seconds)
         try:
             async with limit:
-                given = supplier() if inspect.iscoroutinefunction(supplier) else await _in_thread(supplier)
+                is_async = inspect.iscoroutinefunction(supplier)
+                given: object = supplier() if is_async else await in_thread("synod-tokens", supplier)
                 if inspect.isawaitable(given):
                     given = await given
         except Exception as error:
@@ -79,25 +82,3 @@ class Tokens:
         self._token = token
         self.number += 1
         return None
-
-
-async def _in_thread(supplier: Supplier) -> object:
-    """Calls a supplier that may block. A thread of the loop's executor that hangs would keep Python from exiting."""
-    answer: concurrent.futures.Future[object] = concurrent.futures.Future()
-    answer.set_running_or_notify_cancel()
-
-    def call() -> None:
-        try:
-            answer.set_result(supplier())
-        except StopIteration:
-            # A future of asyncio cannot carry this exception.
-            answer.set_exception(RuntimeError())
-        except Exception as error:
-            answer.set_exception(error)
-
-    try:
-        threading.Thread(target=call, name="synod-tokens", daemon=True).start()
-    except RuntimeError:
-        # Python starts no thread while it exits, which is when a log that was left open writes its last appends.
-        call()
-    return await asyncio.wrap_future(answer)

@@ -6,11 +6,39 @@ cancellation comes before its task group has ended, and `start_tls` of httpcore 
 """
 
 import asyncio
+import ipaddress
+import socket
 import ssl
-from typing import Any
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from typing import Any, TypeVar
 
 import httpcore
 import httpx
+
+from ._native import in_thread
+
+R = TypeVar("R")
+
+
+async def connect_to(name: str, connect: Callable[[str], Awaitable[R]]) -> R:
+    """Tries each address of a host. The resolver of asyncio fails once the main thread has ended."""
+    *others, last = await _addresses(name)
+    for address in others:
+        try:
+            return await connect(address)
+        except OSError as error:
+            if isinstance(error, ssl.SSLError):
+                raise
+    return await connect(last)
+
+
+async def _addresses(name: str) -> list[str]:
+    with suppress(ValueError):
+        return [str(ipaddress.ip_address(name))]
+    found = await in_thread("synod-resolver", lambda: socket.getaddrinfo(name, None, type=socket.SOCK_STREAM))
+    # A link-local address of IPv6 needs its scope.
+    return [f"{one[0]}%{one[3]}" if len(one) == 4 and one[3] else str(one[0]) for *_, one in found]
 
 
 class Transport(httpx.AsyncBaseTransport):
@@ -41,7 +69,7 @@ class Transport(httpx.AsyncBaseTransport):
 class _Backend(httpcore.AsyncNetworkBackend):
     async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> httpcore.AsyncNetworkStream:
         try:
-            return _Stream(*await asyncio.open_connection(host, port))
+            return _Stream(*await connect_to(host, lambda address: asyncio.open_connection(address, port)))
         except OSError as error:
             raise httpcore.ConnectError(error) from error
 

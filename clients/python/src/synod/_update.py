@@ -103,9 +103,13 @@ class Updating(Generic[T]):
 
     async def _begin(self) -> None:
         """Runs on the event loop."""
-        await self._turn.wait(self._session.cluster.timeout)
-        page = await self._reader.peek(self._start, self._deadline - monotonic())
-        self._known = page or await self._reader.read(self._start, self._deadline - monotonic())
+        timeout, began = self._session.cluster.timeout, monotonic()
+        await self._turn.wait(timeout)
+        # A turn takes at most a quarter of the timeout. Any more time has passed while the event loop was blocked.
+        clock = self._session.cluster.clock
+        deadline = clock.now() + timeout - min(monotonic() - began, timeout / 4)
+        page = await self._reader.peek(self._start, deadline - clock.now())
+        self._known = page or await self._reader.read(self._start, deadline - clock.now())
         self._is_confirmed = page is None
         if page and instance_of(page.next) <= page.last_instance:
             await self._refresh()

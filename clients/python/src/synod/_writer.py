@@ -3,14 +3,21 @@
 import asyncio
 import copy
 import math
-import threading
-from collections.abc import Callable, Coroutine
+from collections import deque
+from contextlib import suppress
 from time import monotonic
-from typing import Any
 
 from ._append import Encoded, append_json
 from ._cluster import ClosedError, Cluster, cancel, logger
-from ._errors import ConflictError, HostError, SynodError, UnavailableError, UnknownOutcomeError, placed
+from ._errors import (
+    ConflictError,
+    HostError,
+    InvalidRequestError,
+    SynodError,
+    UnavailableError,
+    UnknownOutcomeError,
+    placed,
+)
 from ._outbox import Outbox, Ticket, final_error
 from ._pipeline import Pipeline
 from ._position import Position, instance_of
@@ -20,10 +27,19 @@ _CHARS_MAX = 16 << 20
 _POSTS_MAX = 32
 _POST_HEDGE_SECONDS = 1.0
 _UNSEEN_FAILURES_MAX = 1_024
+_RESUME_SECONDS = 0.02
+"""Lets a loop that shuts down close its generators, before a new connection begins others."""
+_YIELD_SECONDS = 0.01
+_YIELD_STEPS = 8
+"""So many rounds of the event loop take an outcome in, and send the next batch."""
 
 
 class Writer:
-    """The coroutines run on the given loop. The other public methods are for any thread."""
+    """`offer`, `result` and `report_abandoned` are for any thread. All else runs on the given loop.
+
+    Callers take no lock, and hand an append over in one atomic step. A signal handler may interrupt them anywhere, and
+    then raise, or wait for the loop.
+    """
 
     def __init__(self, cluster: Cluster, loop: asyncio.AbstractEventLoop) -> None:
         self._cluster = cluster
@@ -35,52 +51,107 @@ class Writer:
         self._post_turns = asyncio.Semaphore(_POSTS_MAX)
         self._room_turn = asyncio.Lock()
         self._settled = asyncio.Event()
-        # This guards the fields below, and tells threads of outcomes.
-        self._changed = threading.Condition()
-        self._open: dict[Ticket, bool] = {}
-        """The appends without an outcome, each with whether `flush` reports its failure."""
+        self._offered: deque[Ticket] = deque()
+        # If an interruption or a race leaves these two sums wrong, the next `_take_offered` corrects them.
+        self._offered_count = 0
+        self._offered_chars = 0
+        self._open: dict[Ticket, None] = {}
+        """The appends that the loop has taken, and that have no outcome."""
         self._chars = 0
         self._unseen: dict[Ticket, None] = {}
         self._is_wake_due = False
+        self._yielded_at = -math.inf
         self.is_closing = False
+        self._is_closed = False
 
-    def _offer(self, append: Encoded, *, is_awaited: bool) -> Ticket | None:
-        """Takes an append, or returns `None` if there is no room."""
-        with self._changed:
-            if self.is_closing:
-                raise ClosedError
-            if not self._has_room():
-                return None
-            ticket = Ticket(append, monotonic() + self._cluster.timeout)
-            self._open[ticket] = not is_awaited
-            self._chars += len(append.values) + len(append.rest)
-            if append.key is not None:
-                self._loop.call_soon_threadsafe(self._start_post, ticket, append.key)
-                return ticket
-            self._outbox.waiting.append(ticket)
+    def offer(self, append: Encoded) -> Ticket | None:
+        """Submits an append without waiting for the loop, or returns `None` if there is no room."""
+        if self.is_closing:
+            raise ClosedError
+        if not self._has_room():
+            return None
+        ticket, chars = Ticket(append, is_submitted=True), append.chars
+        try:
+            self._offered.append(ticket)
+            self._offered_count += 1
+            self._offered_chars += chars
             if not self._is_wake_due:
-                self._is_wake_due = True
-                self._loop.call_soon_threadsafe(self._wake)
-            return ticket
-
-    def _has_room(self) -> bool:
-        return len(self._open) < _APPENDS_MAX and self._chars < _CHARS_MAX
-
-    def put_blocking(self, append: Encoded, *, is_awaited: bool) -> Ticket:
-        while (ticket := self._offer(append, is_awaited=is_awaited)) is None:
-            self._block_until(self._has_room)
+                self._wake()
+        except BaseException:
+            self._wake()
+            raise
+        if self.is_closing:
+            # If the ticket is gone, the loop has taken it in time.
+            with suppress(ValueError):
+                self._offered.remove(ticket)
+                raise ClosedError
         return ticket
 
-    async def put(self, append: Encoded, *, is_awaited: bool) -> Ticket:
+    def _wake(self) -> None:
+        self._is_wake_due = True
+        # The loop is closed only after the writer, which `offer` notices.
+        with suppress(RuntimeError):
+            self._loop.call_soon_threadsafe(self._catch_up)
+
+    def _catch_up(self) -> None:
+        self._is_wake_due = False
+        if not self.is_closing:
+            self._take_offered()
+
+    def _take_offered(self) -> None:
+        count, chars = self._offered_count, self._offered_chars
+        while self._offered:
+            try:
+                ticket = self._offered.popleft()
+            except IndexError:
+                break
+            self._take(ticket)
+        self._offered_count -= count
+        self._offered_chars -= chars
+
+    def _take(self, ticket: Ticket) -> Ticket:
+        ticket.deadline = self._cluster.clock.now() + self._cluster.timeout
+        self._open[ticket] = None
+        self._chars += ticket.append.chars
+        if ticket.append.key is not None:
+            self._start_post(ticket, ticket.append.key, open_attempts=0)
+        else:
+            self._outbox.waiting.append(ticket)
+            if self._pipeline_task is None:
+                self._start_pipeline()
+            self._pipeline.wake()
+        return ticket
+
+    def _has_room(self) -> bool:
+        return self._offered_count + len(self._open) < _APPENDS_MAX and self._offered_chars + self._chars < _CHARS_MAX
+
+    async def _put(self, ticket: Ticket) -> Ticket:
         # Tasks that wait for room keep their order, and no later task overtakes them.
         async with self._room_turn:
-            while (ticket := self._offer(append, is_awaited=is_awaited)) is None:
+            while not self.is_closing:
+                self._take_offered()
+                if self._has_room() or not self._open:
+                    return self._take(ticket)
                 await self._next_outcomes()
-            return ticket
+            raise ClosedError
 
-    def _block_until(self, holds: Callable[[], bool]) -> None:
-        with self._changed:
-            self._changed.wait_for(holds)
+    async def submit(self, append: Encoded) -> Ticket:
+        ticket = await self._put(Ticket(append, is_submitted=True))
+        if monotonic() - self._yielded_at > _YIELD_SECONDS:
+            # A producer that awaits nothing else would keep the loop from sending.
+            for _ in range(_YIELD_STEPS):
+                await asyncio.sleep(0)
+            self._yielded_at = monotonic()
+        return ticket
+
+    async def write(self, append: Encoded) -> Position:
+        return await self.outcome(await self._put(Ticket(append, is_submitted=False)))
+
+    async def write_last(self, append: Encoded) -> None:
+        """Writes a consumer's last move, which is also taken while the log is being closed."""
+        if self._is_closed:
+            raise ClosedError
+        await self.outcome(self._take(Ticket(append, is_submitted=False)))
 
     async def _next_outcomes(self) -> None:
         self._settled.clear()
@@ -88,66 +159,74 @@ class Writer:
 
     async def outcome(self, ticket: Ticket) -> Position:
         if ticket.outcome is None:
+            if asyncio.get_running_loop() is not self._loop:
+                raise InvalidRequestError("the append is under way in another event loop; await its receipt there")
+            self._catch_up()
             ticket.settled = ticket.settled or asyncio.Event()
-            await ticket.settled.wait()
-        return self._result(ticket)
+            ticket.is_awaited = True
+            try:
+                await ticket.settled.wait()
+            except asyncio.CancelledError:
+                ticket.is_awaited = False
+                raise
+        return self.result(ticket)
 
-    def outcome_blocking(self, ticket: Ticket) -> Position:
-        self._block_until(lambda: ticket not in self._open)
-        return self._result(ticket)
-
-    def _result(self, ticket: Ticket) -> Position:
+    def result(self, ticket: Ticket) -> Position:
         if isinstance(ticket.outcome, Position):
             return ticket.outcome
         assert ticket.outcome is not None
-        with self._changed:
-            self._unseen.pop(ticket, None)
+        ticket.is_awaited = True
+        self._unseen.pop(ticket, None)
         # Tickets share an error, whose traceback would grow with each raise.
         raise copy.copy(ticket.outcome)
 
-    async def flush(self) -> None:
-        """Waits for the outcomes of all earlier appends, and raises the first failure that nobody has seen."""
-        with self._changed:
-            earlier = list(self._open)
-        for ticket in earlier:
+    async def drain(self, *, only_submitted: bool = False) -> None:
+        """Waits for the outcomes of all earlier appends."""
+        self._catch_up()
+        for ticket in [ticket for ticket in self._open if ticket.is_submitted or not only_submitted]:
             while ticket.outcome is None:
                 await self._next_outcomes()
-        with self._changed:
-            failed, self._unseen = self._unseen, {}
-        for ticket in failed:
-            self._result(ticket)
+
+    async def flush(self) -> None:
+        """Drains, and raises the first failure that nobody has seen."""
+        await self.drain()
+        for ticket in self._take_unseen():
+            self.result(ticket)
+
+    def _take_unseen(self) -> list[Ticket]:
+        failed, self._unseen = self._unseen, {}
+        return [ticket for ticket in failed.copy() if not ticket.is_awaited]
+
+    def report_abandoned(self) -> None:
+        """Logs what no call is left to raise."""
+        if failed := self._take_unseen():
+            logger.error("At least %d submitted appends have failed, the first with %r", len(failed), failed[0].outcome)
+        if count := len(self._open) + len(self._offered):
+            logger.error("The log was not closed, and %d appends are left without an outcome", count)
 
     def refuse_more(self) -> None:
-        with self._changed:
+        if not self.is_closing:
             self.is_closing = True
+            self._take_offered()
 
     async def close(self) -> None:
         """Gives up what has no outcome yet."""
         self.refuse_more()
-        # Appends that were offered a moment ago get their tasks first.
-        await asyncio.sleep(0)
-        await cancel([*self._posts, *filter(None, [self._pipeline_task])])
+        self._is_closed = True
         self._outbox.give_up(math.inf, UnavailableError("the log was closed"))
         self._fail(list(self._open), UnknownOutcomeError("the log was closed before the append had an outcome"))
+        self.report_abandoned()
+        await cancel([*self._posts, *filter(None, [self._pipeline_task])])
 
-    def _wake(self) -> None:
-        with self._changed:
-            self._is_wake_due = False
-        if self._pipeline_task is None:
-            self._pipeline_task = self._start(self._run_pipeline())
-        self._pipeline.wake()
+    def _start_pipeline(self) -> None:
+        def resume() -> None:
+            # A program that shuts down cancels all tasks, as `asyncio.run` does, and flushes the log only afterwards.
+            self._pipeline_task = None
+            if self._outbox.deadline() is not None:
+                self._start_pipeline()
 
-    def _start(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
-        task = self._loop.create_task(work)
-        task.add_done_callback(self._report_if_abandoned)
-        return task
-
-    def _report_if_abandoned(self, task: asyncio.Task[None]) -> None:
-        # Apart from `close`, only the end of the event loop cancels these tasks.
-        if task.cancelled() and not self.is_closing:
-            self.refuse_more()
-            if self._open:
-                logger.error("The log was not closed, and %d appends are left without an outcome", len(self._open))
+        self._pipeline_task = self._loop.create_task(self._run_pipeline())
+        self._pipeline_task.add_done_callback(lambda _: self._loop.call_later(_RESUME_SECONDS, resume))
 
     async def _run_pipeline(self) -> None:
         while True:
@@ -164,31 +243,42 @@ class Writer:
         for seen in [one.actual for one in outcome.conflicts] if isinstance(outcome, ConflictError) else [outcome]:
             if isinstance(seen, Position):
                 self._cluster.mark.raise_to(seen.log, instance_of(seen))
-        with self._changed:
-            for ticket in tickets:
-                self._chars -= len(ticket.append.values) + len(ticket.append.rest)
-                is_reported = self._open.pop(ticket) and isinstance(ticket.outcome, SynodError)
-                if is_reported and len(self._unseen) < _UNSEEN_FAILURES_MAX:
-                    self._unseen[ticket] = None
-                if ticket.settled:
-                    ticket.settled.set()
-            self._changed.notify_all()
+        for ticket in tickets:
+            self._chars -= ticket.append.chars
+            del self._open[ticket]
+            if ticket.settled:
+                ticket.settled.set()
         self._settled.set()
+        if isinstance(outcome, SynodError):
+            self._note_failure(tickets, outcome)
+
+    def _note_failure(self, tickets: list[Ticket], error: SynodError) -> None:
+        for ticket in tickets:
+            if ticket.is_submitted and len(self._unseen) < _UNSEEN_FAILURES_MAX:
+                self._unseen[ticket] = None
+        # The next flush may be far off. A conflict is an answer that the holder of a receipt expects.
+        is_expected = isinstance(error, ConflictError) and tickets[0].is_submitted
+        if not is_expected and (count := sum(not one.is_awaited and one.append.count > 0 for one in tickets)):
+            logger.warning("%d appends for which no call waits have failed: %r", count, error)
 
     def _fail(self, tickets: list[Ticket], error: SynodError) -> None:
         for ticket in tickets:
             ticket.outcome = error
         self._settle(tickets)
 
-    def _start_post(self, ticket: Ticket, key: str) -> None:
-        task = self._start(self._post(ticket, key))
-        self._posts.add(task)
-        task.add_done_callback(self._posts.discard)
+    def _start_post(self, ticket: Ticket, key: str, open_attempts: int) -> None:
+        def on_done(task: asyncio.Task[None]) -> None:
+            self._posts.discard(task)
+            if ticket.outcome is None:
+                self._start_post(ticket, key, open_attempts=1)
 
-    async def _post(self, ticket: Ticket, key: str) -> None:
+        task = self._loop.create_task(self._post(ticket, key, open_attempts))
+        self._posts.add(task)
+        task.add_done_callback(on_done)
+
+    async def _post(self, ticket: Ticket, key: str, open_attempts: int) -> None:
         """Writes an append under the caller's own key, for which a frame of `/ws/submit` has no place."""
         body = append_json(ticket.append.values, ticket.append.rest)
-        open_attempts = 0
 
         async def attempt(host: str) -> Position:
             nonlocal open_attempts
@@ -202,7 +292,7 @@ class Writer:
 
         try:
             async with self._post_turns:
-                seconds = ticket.deadline - monotonic()
+                seconds = ticket.deadline - self._cluster.clock.now()
                 ticket.outcome = await self._cluster.ask(
                     "appends", attempt, seconds=seconds, hedge_seconds=_POST_HEDGE_SECONDS
                 )

@@ -5,11 +5,14 @@ A function that you pass may be plain or `async`. Cancelling a call does not wit
 
 import asyncio
 import inspect
+import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Mapping
+from contextlib import suppress
 from types import EllipsisType, TracebackType
 from typing import Any, Generic, Self, TypeVar, cast, overload
 
 from ._append import Append, Conditions, Names, Value, encode, names_of
+from ._cluster import ClosedError
 from ._codec import JSON, Codec
 from ._consume import Consuming
 from ._consumer_calls import Target
@@ -20,6 +23,7 @@ from ._outbox import Ticket
 from ._position import Position
 from ._reader import Start
 from ._session import Session, exact_selection, selection
+from ._sessions import Sessions
 from ._tokens import Supplier
 from ._update import Updating
 from ._writer import Writer
@@ -35,6 +39,29 @@ class _SameLoop:
 
     def __init__(self) -> None:
         self.loop = asyncio.get_running_loop()
+        self._hook: AsyncIterator[None] | None = None
+
+    def start(self, on_loop_end: Callable[[], Awaitable[None]]) -> None:
+        # An event loop has no hook for its end, but it closes the suspended generators after it has ended all tasks.
+        async def hook() -> AsyncIterator[None]:
+            try:
+                yield
+            except GeneratorExit:
+                self._hook = None
+                # The loop would warn of each generator that websockets begins now. It resets the hooks when it stops.
+                sys.set_asyncgen_hooks(firstiter=None)
+                await on_loop_end()
+
+        self._hook = hook()
+        self._advance_hook()
+
+    def stop(self) -> None:
+        self._advance_hook()
+
+    def _advance_hook(self) -> None:
+        if self._hook:
+            with suppress(StopIteration, StopAsyncIteration):
+                next(anext(self._hook).__await__())
 
     async def run(self, work: Coroutine[Any, Any, R]) -> R:
         return await work
@@ -50,11 +77,11 @@ def connect(connection: str, *, codec: Codec[T], timeout: float = 30, tokens: Su
 def connect(
     connection: str, *, codec: Codec[Any] = JSON, timeout: float = 30, tokens: Supplier | None = None
 ) -> "Log[Any]":
-    """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...`.
+    """Returns the log of the cluster at `synod://[TOKEN@]host[:port],host[:port]...[/prefix]`.
 
     `synods://` uses TLS, and `?ca=FILE` names a private authority. A malformed string raises `InvalidRequestError`.
     The hosts are not contacted before the first call. `timeout` says for how many seconds an append, or one request
-    of a read, is tried. Call this in the event loop that will use the log.
+    of a read, is tried. Each event loop that uses the log gets its own connections.
 
     `tokens` gives the token, in place of the connection string. It is asked at the first call, for a new WebSocket, and
     when a host refuses the token. It is `async` or runs in a thread, and has 10 s or half of `timeout` to answer.
@@ -63,10 +90,14 @@ def connect(
 
 
 class Log(Generic[T]):
-    """A cluster's log, from `connect`. The tasks of one event loop may share it. Close it, or use `async with`."""
+    """A cluster's log, from `connect`. Tasks and event loops may share it. Close it, or use `async with`."""
 
     def __init__(self, connection: str, codec: Codec[T], timeout: float, tokens: Supplier | None = None) -> None:
-        self._session = Session(connection, codec, timeout, tokens, _SameLoop)
+        self._sessions = Sessions(connection, codec, timeout, tokens, _SameLoop, asyncio.get_running_loop)
+
+    @property
+    def _session(self) -> Session[T]:
+        return self._sessions.current()
 
     async def append(
         self,
@@ -85,7 +116,7 @@ class Log(Generic[T]):
         After the log's timeout, the call raises `NotSubmittedError` or `UnknownOutcomeError`.
         """
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
-        return await self._session.write(encode(self._session.codec, append))
+        return await self._session.write(encode(self._sessions.codec, append))
 
     async def submit(
         self,
@@ -98,22 +129,23 @@ class Log(Generic[T]):
         """Like `append`, but does not wait for the outcome. It waits only while too many appends have none."""
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
         writer = self._session.writer
-        return Receipt(writer, await writer.put(encode(self._session.codec, append), is_awaited=False))
+        return Receipt(writer, await writer.submit(encode(self._sessions.codec, append)))
 
     async def flush(self) -> None:
-        """Waits until all earlier appends have an outcome, and raises the first failure that no receipt has raised."""
-        await self._session.writer.flush()
+        """Waits for the earlier appends of this event loop, and raises the first failure that no receipt has raised."""
+        with suppress(ClosedError):
+            await self._session.writer.flush()
 
     def stream(self, *names: str) -> "Stream[T]":
         """Selects up to 16 streams. A name that ends in `*` is a prefix. No name at all selects the whole log."""
-        return Stream(self._session, selection(names))
+        return Stream(self._sessions, selection(names))
 
     def stream_named(self, *names: str) -> "Stream[T]":
         """Selects 1 to 16 streams by their exact names. Use it for names that are made of input.
 
         It never takes a name as a prefix. No stream's name ends in `*`, so such a name raises `InvalidRequestError`.
         """
-        return Stream(self._session, exact_selection(names))
+        return Stream(self._sessions, exact_selection(names))
 
     async def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
         """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
@@ -152,20 +184,21 @@ class Log(Generic[T]):
         Standbys wait `lease` seconds (1 to 3,600) for a silent owner. A function that has had one value for
         `hung_after` seconds is reported as hung.
         """
-        return Consumer(Consuming(self._session, name, selection(names_of(streams)), lease, hung_after))
+        return Consumer(Consuming(self._sessions, name, selection(names_of(streams)), lease, hung_after))
 
     async def close(self) -> None:
         """Does what `flush` does, and then ends the connections, the followers and the consumers.
 
-        A consumer does not store its position then. It is released if its function returns within 1 s.
+        A consumer stores its position. It is released if its function returns within 1 s.
         """
-        await self._session.close(None)
+        await self.__aexit__(None, None, None)
 
     async def __aenter__(self) -> Self:
         return self
 
     async def __aexit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
-        await self._session.close(error)
+        if session := self._sessions.close():
+            await session.close(error)
 
 
 class Receipt:
@@ -194,17 +227,24 @@ class Stream(Generic[T]):
     `LogGoneError` if retention may have dropped values of these streams.
     """
 
-    def __init__(self, session: Session[T], names: tuple[str, ...]) -> None:
-        self._session = session
+    def __init__(self, sessions: Sessions[T], names: tuple[str, ...]) -> None:
+        self._sessions = sessions
         self._names = names
 
     async def read(self, start: Start = None) -> History[T]:
         """Reads up to the present. The result has every value whose append had returned, in any process."""
-        return await self._session.read(self._names, start)
+        return await self._sessions.current().read(self._names, start)
+
+    async def read_last(self, count: int) -> list[Entry[T]]:
+        """Reads the newest `count` (1 or more) values that are retained, newest first. It is as current as `read`.
+
+        An atomic append is never split, so the result may have more values.
+        """
+        return await self._sessions.current().read_last(self._names, count)
 
     def follow(self, start: Start = None, *, on_current: Callable[[], object] | None = None) -> "Follower[T]":
         """Iterates over the values, and waits for more at the end. `on_current` is called when it has caught up."""
-        return Follower(Following(self._session, self._names, start, on_current))
+        return Follower(Following(self._sessions, self._names, start, on_current))
 
     async def update(
         self, decide: Callable[[History[T]], Append[T] | Awaitable[Append[T] | None] | None], start: Start = None
@@ -217,7 +257,7 @@ class Stream(Generic[T]):
         The first history has all that this client has written or read, but may lack the newest values of others. If
         `decide` returns `None` or raises on such a history, it is called again. Updates of one stream take turns.
         """
-        return await Updating(self._session, self._names, decide, start).run()
+        return await Updating(self._sessions.current(), self._names, decide, start).run()
 
 
 class Follower(AsyncIterator[Entry[T]]):

@@ -1,0 +1,175 @@
+"""The ways in which a process, a worker or a thread begins and ends."""
+
+import gc
+import os
+import subprocess
+import sys
+import threading
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hosts import MockHost, MockLog, eventually
+
+import synod
+
+PRELUDE = """
+import asyncio, atexit, concurrent.futures, multiprocessing, os, signal, sys, threading, time
+url = sys.argv[1]
+def fill(*_):
+    for n in range(50):
+        log.submit(n)
+"""
+CONNECT = "import synod; log = synod.connect(url)\n"
+FORK = CONNECT + "log.stream().read(); fork = multiprocessing.get_context('fork')\n"
+LATE = "threading.Thread(target=lambda: (threading.main_thread().join(), fill())).start()"
+GEVENT = "import gevent.monkey; gevent.monkey.patch_all()\n"
+AIO = """
+import synod
+async def main():
+    log = synod.aio.connect(url)
+    for n in range(50):
+        await log.submit(n)
+"""
+PROGRAMS = {
+    "exit in with": CONNECT + "with log: fill(); sys.exit(0)",
+    "never closed": CONNECT + "fill()",
+    "thread after main": CONNECT + LATE,
+    "earlier atexit": "atexit.register(fill)\n" + CONNECT,
+    "closed by a finalizer": CONNECT + "class Owner:\n def __del__(self, log=log): log.close()\nit = Owner(); fill()",
+    "fork": FORK + "if os.fork(): os.wait(); log.stream().read()\nelse: fill()",
+    "process": FORK + "fork.Process(target=fill).start()",
+    "thread of a process": FORK + f"worker = fork.Process(target=lambda: {LATE}); worker.start(); worker.join()",
+    "pool": FORK + "with fork.Pool(1) as pool: pool.apply(fill)",
+    "spawned pool": CONNECT
+    + "if __name__ == '__main__':\n with multiprocessing.get_context('spawn').Pool(1) as pool: pool.apply(fill)",
+    "worker in native code": FORK
+    + "import hashlib; ready = fork.Event()\n"
+    + "def work(): fill(); ready.set(); hashlib.pbkdf2_hmac('sha256', b'', b'', 200_000_000)\n"
+    + "fork.Process(target=work, daemon=True).start(); ready.wait(); time.sleep(0.05)",
+    "executor": FORK + "with concurrent.futures.ProcessPoolExecutor(1, fork) as pool: pool.submit(fill).result()",
+    "asyncio.run": AIO + "asyncio.run(main())",
+    "asyncio after main": AIO + "def fill(): asyncio.run(main())\n" + LATE,
+    "gevent": GEVENT
+    + CONNECT
+    + "with synod.connect(url) as other:\n"
+    + " first = gevent.spawn(next, other.stream().follow()); gevent.sleep(0.05); fill(); first.get()\n"
+    + " asyncio.run(asyncio.sleep(0))",
+    "gevent and fork": GEVENT + FORK + "if child := os.fork(): os.waitpid(child, 0); log.stream().read()\nelse: fill()",
+    "gevent and a signal": GEVENT
+    + CONNECT
+    + "signal.signal(signal.SIGALRM, lambda *_: (fill(), log.close(), sys.exit()))\n"
+    + "signal.setitimer(signal.ITIMER_REAL, 0.05); time.sleep(9)",
+}
+
+
+def run(folder: Path, url: str, program: str) -> tuple[int, str]:
+    """Returns a program's exit status, and what it prints as errors."""
+    (folder / "program.py").write_text(PRELUDE + program)
+    command = [sys.executable, "-W", "ignore::DeprecationWarning", "program.py", url.replace("127.0.0.1", "localhost")]
+    environment = os.environ | {"PYTHONPATH": str(Path(synod.__file__).parent.parent)}
+    ended = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=15)
+    return ended.returncode, ended.stderr
+
+
+@pytest.mark.parametrize("name", PROGRAMS)
+def test_submitted_appends_are_written(tmp_path: Path, url: str, stored: MockLog, name: str) -> None:
+    assert run(tmp_path, url, PROGRAMS[name]) == (0, "")
+    assert stored.values() == list(range(50))
+
+
+def test_a_loop_that_is_not_shut_down_leaves_an_error(tmp_path: Path, url: str) -> None:
+    assert "without an outcome" in run(tmp_path, url, AIO + "asyncio.new_event_loop().run_until_complete(main())")[1]
+
+
+def test_an_exit_releases_the_consumer_of_a_daemon_thread(tmp_path: Path, url: str, stored: MockLog) -> None:
+    program = """log.append(1); seen = threading.Event()
+threading.Thread(target=log.consumer('c').for_each, args=[lambda _: seen.set()], daemon=True).start(); seen.wait()"""
+    assert run(tmp_path, url, CONNECT + program) == (0, "")
+    assert (stored.consumers, stored.owners.of["c"].owner) == ({"c": "2:1"}, None)
+
+
+@pytest.mark.parametrize("ending", [KeyboardInterrupt(), SystemExit(3), GeneratorExit(), KeyError()], ids=repr)
+def test_any_exception_flushes(log: synod.Log[int], stored: MockLog, ending: BaseException) -> None:
+    with pytest.raises(type(ending)), log:  # noqa: PT012
+        log.submit(1)
+        raise ending
+    assert stored.values() == [1]
+
+
+def test_a_failed_append_spoils_a_successful_exit(log: synod.Log[int], stored: MockLog) -> None:
+    stored.value_chars_max = 0
+    with pytest.raises(synod.InvalidRequestError), log:  # noqa: PT012
+        log.submit(1)
+        sys.exit(0)
+
+
+def test_ctrl_c_in_an_outage_says_what_is_given_up(
+    log: synod.Log[int], hosts: list[MockHost], monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr("synod._session._INTERRUPTED_SECONDS", 0.05)
+    for host in hosts:
+        host.hang()
+    with pytest.raises(KeyboardInterrupt), log:  # noqa: PT012
+        log.submit(1)
+        raise KeyboardInterrupt
+    assert "1 submitted appends have failed" in caplog.text
+
+
+@pytest.mark.parametrize("call", ["submit", "append"])
+def test_a_signal_handler_may_close_the_log_at_any_line(
+    url: str, stored: MockLog, call: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("synod._thread.POLL_SECONDS", 0.02)
+
+    def is_interrupted_at(line: int) -> bool:
+        log, lines = synod.connect(url), 0
+
+        def trace(frame: Any, *_: object) -> Any:
+            nonlocal lines
+            if frame.f_globals["__name__"] in ("synod._writer", "synod._thread"):
+                lines += 1
+                if lines == line:
+                    log.close()
+            return trace
+
+        former = sys.gettrace()
+        sys.settrace(trace)
+        try:
+            getattr(log, call)(line)
+            taken.append(line)
+        except synod.SynodError:
+            pass
+        finally:
+            sys.settrace(former)
+            log.close()
+        return lines >= line
+
+    taken: list[int] = []
+    assert next(line for line in range(1, 200) if not is_interrupted_at(line)) > 10
+    assert stored.values() == taken
+
+
+def test_a_log_that_is_garbage_writes_its_appends_and_ends_its_thread(url: str, stored: MockLog) -> None:
+    stream = synod.connect(url).stream()
+    synod.connect(url).submit(1)
+    gc.collect()
+    eventually(stored.values)
+    assert stream.read().values == [1]
+    del stream
+    eventually(lambda: "synod" not in [thread.name for thread in threading.enumerate()])
+
+
+@pytest.mark.parametrize("closes", [False, True])
+def test_an_interrupted_consumer_stores_its_position(log: synod.Log[int], stored: MockLog, closes: bool) -> None:
+    def handle(entry: synod.Entry[int]) -> None:
+        if entry.value == 2:
+            if closes:
+                log.close()
+            raise KeyboardInterrupt
+
+    log.append(0, 1, 2)
+    with pytest.raises(KeyboardInterrupt):
+        log.consumer("c").for_each(handle)
+    assert stored.consumers == {"c": "2:2"}
+    assert bool(stored.owners.of["c"].owner) == closes
