@@ -55,6 +55,8 @@ PROGRAMS = {
     + "with synod.connect(url) as other:\n"
     + " first = gevent.spawn(next, other.stream().follow()); gevent.sleep(0.05); fill(); first.get()\n"
     + " asyncio.run(asyncio.sleep(0))",
+    "gevent with one log after another": GEVENT
+    + "import synod\nfor n in range(50):\n with synod.connect(url) as log: log.submit(n)",
     "gevent and fork": GEVENT + FORK + "if child := os.fork(): os.waitpid(child, 0); log.stream().read()\nelse: fill()",
     "gevent and a signal": GEVENT
     + CONNECT

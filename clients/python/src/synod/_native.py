@@ -3,12 +3,16 @@
 import _thread
 import asyncio
 import concurrent.futures
+import os
 import sys
 import threading
 from collections.abc import Callable
 from typing import Any, TypeVar
 
 R = TypeVar("R")
+
+_idle_threads: dict[int, list[Any]] = {}
+"""For each process under gevent, the job queues of the threads that serve no log."""
 
 
 def _gevent() -> Any:
@@ -28,14 +32,21 @@ def start_thread(serve: Callable[[], None]) -> threading.Thread | None:
         thread.start()
         return thread
 
-    def serve_with_hub() -> None:
-        hub = gevent.get_hub()
-        try:
-            serve()
-        finally:
-            hub.destroy(destroy_loop=True)
+    idle = _idle_threads.setdefault(os.getpid(), [])
 
-    gevent.monkey.get_original("_thread", "start_new_thread")(serve_with_hub, ())
+    def serve_for_ever() -> None:
+        # The thread is kept for the next log. Its hub would leak, and destroying that after a name lookup corrupts
+        # the heap (gevent 26.4).
+        while True:
+            jobs.get()()
+            idle.append(jobs)
+
+    try:
+        jobs = idle.pop()
+    except IndexError:
+        jobs = gevent.monkey.get_original("queue", "SimpleQueue")()
+        gevent.monkey.get_original("_thread", "start_new_thread")(serve_for_ever, ())
+    jobs.put(serve)
     return None
 
 
