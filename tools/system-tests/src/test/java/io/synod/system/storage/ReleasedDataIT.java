@@ -96,9 +96,9 @@ class ReleasedDataIT {
         }
     }
 
-    /** The checkpoint has a snapshot of format 7. */
+    /** The checkpoint has a snapshot of format 7, with a consumer that is owned and has parked a value. */
     @Test
-    void aLogOfVersion050KeepsItsRetentionItsErasuresAndItsCheckpoint() throws IOException, InterruptedException {
+    void aLogOfVersion050KeepsItsRetentionErasuresOwnersAndCheckpoint() throws IOException, InterruptedException {
         unpack("retention-0.5.0.tar.xz");
         Synod synod = new Synod(directory);
         try (ProcessCluster cluster = ProcessCluster.resume(synod, PORT_OFFSET_OF_050)) {
@@ -107,6 +107,8 @@ class ReleasedDataIT {
             assertThat(synod.run("tail", "--from", "earliest", "--stream", "seat-2").requireOk().out())
                     .endsWith("Bob books\n");
             assertThat(cluster.get("replica-0", "/api/checkpoints/latest").text()).isEqualTo("one seat");
+            assertThat(cluster.get("replica-0", "/api/consumers/state?name=seats").text())
+                    .contains("\"position\":\"5:0\"", "\"owner\":\"shop-1\"", "\"parked\":[{\"position\":\"4:0\"");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
     }
