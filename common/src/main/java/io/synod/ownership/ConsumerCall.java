@@ -48,7 +48,8 @@ public interface ConsumerCall {
 
         Step noRoom() {
             return new Refuse(ProblemType.TOO_MANY_CONSUMERS, "the log has " + consumerCount
-                    + " consumers, and may have " + StreamLimits.CONSUMERS_MAX + "; 'synod consumers delete' makes room");
+                    + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
+                    + "; 'synod consumers delete' makes room");
         }
     }
 

@@ -96,6 +96,7 @@ class CopyRunnerTests {
         public ConsumerView consumer(String name, ConsumerAction action, Duration wait) {
             throw new UnsupportedOperationException();
         }
+
         @Override
         public LogEnd end() {
             return new LogEnd(LogId.UNKNOWN, 0);

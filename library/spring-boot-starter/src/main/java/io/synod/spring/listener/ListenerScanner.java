@@ -59,8 +59,9 @@ final class ListenerScanner {
 
     private static <A extends Annotation> Map<Method, A> annotated(Class<?> type, Class<A> annotation) {
         try {
-            return MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<A>) method ->
-                    AnnotatedElementUtils.findMergedAnnotation(method, annotation));
+            return MethodIntrospector.selectMethods(type,
+                    (MethodIntrospector.MetadataLookup<A>) method -> AnnotatedElementUtils.findMergedAnnotation(method,
+                            annotation));
         } catch (IllegalStateException | LinkageError e) {
             // The bean of a library may have methods whose optional types are missing.
             new LogAccessor(ListenerScanner.class).warn("cannot look for listeners in " + type.getName() + ": " + e);
