@@ -311,7 +311,7 @@ public final class Synod implements AutoCloseable {
     }
 
     /**
-     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. Appends that are
+     * Closes this connection and its replicated objects, and stops the embedded replica if there is one. Appends
      * under way get five seconds to end, as they do when the JVM shuts down. After that their futures fail, and the
      * library logs a warning. The future of a command that still waits is completed, normally or with an exception.
      * Locks that are still held are no longer renewed, and run out. Readers, consumers, copies, locks and leases may be

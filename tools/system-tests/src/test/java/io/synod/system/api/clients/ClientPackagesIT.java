@@ -121,7 +121,7 @@ class ClientPackagesIT {
         Files.writeString(folder.resolve("fixture.cjs"), """
                 const { connect } = require('synod-client');
                 require('synod-client/testing').startNode().then(async (node) => {
-                  const log = connect(node.url);
+                  const log = await connect(node.url);
                   await log.append('stored');
                   console.log((await log.stream().readLast(1))[0].value);
                   await log.close();
