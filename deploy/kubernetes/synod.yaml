@@ -6,8 +6,8 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: synod-peers
-  namespace: synod
+  name: "synod-peers"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -30,8 +30,8 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: synod-applications
-  namespace: synod
+  name: "synod-applications"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -51,8 +51,8 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: synod-library
-  namespace: synod
+  name: "synod-library"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -72,8 +72,8 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: synod-monitoring
-  namespace: synod
+  name: "synod-monitoring"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -90,8 +90,8 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: acceptor
-  namespace: synod
+  name: "acceptor"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -104,8 +104,8 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: client
-  namespace: synod
+  name: "client"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -118,8 +118,8 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: learner
-  namespace: synod
+  name: "learner"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -132,8 +132,8 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: proposer
-  namespace: synod
+  name: "proposer"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -147,8 +147,8 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: synod-cluster
-  namespace: synod
+  name: "synod-cluster"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 data:
@@ -164,8 +164,8 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: synod-members
-  namespace: synod
+  name: "synod-members"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 data:
@@ -178,8 +178,8 @@ data:
 apiVersion: v1
 kind: Service
 metadata:
-  name: client
-  namespace: synod
+  name: "client"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -193,8 +193,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: acceptor
-  namespace: synod
+  name: "acceptor"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -211,8 +211,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: learner
-  namespace: synod
+  name: "learner"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -229,8 +229,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: proposer
-  namespace: synod
+  name: "proposer"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -247,8 +247,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: synod-api
-  namespace: synod
+  name: "synod-api"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -262,8 +262,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: synod-ready
-  namespace: synod
+  name: "synod-ready"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -276,8 +276,8 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: client
-  namespace: synod
+  name: "client"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
 spec:
@@ -291,19 +291,22 @@ spec:
         app.kubernetes.io/name: client
         app.kubernetes.io/part-of: synod
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/scheme: http
+        prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8900"
-        prometheus.io/path: /actuator/prometheus
+        prometheus.io/scheme: "http"
+        prometheus.io/scrape: "true"
+        # A service reads the members' names only when it starts, so another domain must replace the pod.
+        synod/cluster-domain: "cluster.local"
     spec:
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
       affinity:
@@ -374,19 +377,22 @@ spec:
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: keys, secret: {secretName: synod-client-keys, defaultMode: 288}}
-        - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
+        - {name: keys, secret: {secretName: "synod-client-keys", defaultMode: 288}}
+        - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
 ---
 # Source: synod/templates/members.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: acceptor
-  namespace: synod
+  name: "acceptor"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
+  annotations:
+    synod/chart: "synod"
+    synod/checksum: "a69082342ec819dee55ff1c04464d9c2426175662e70b7ac771cdae1476c5286"
 spec:
-  serviceName: acceptor
+  serviceName: "acceptor"
   replicas: 3
   # No member is ready without the others, so all must start together.
   podManagementPolicy: Parallel
@@ -401,21 +407,24 @@ spec:
         app.kubernetes.io/name: acceptor
         app.kubernetes.io/part-of: synod
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/scheme: http
+        prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8700"
-        prometheus.io/path: /actuator/prometheus
+        prometheus.io/scheme: "http"
+        prometheus.io/scrape: "true"
+        # A service reads the members' names only when it starts, so another domain must replace the pod.
+        synod/cluster-domain: "cluster.local"
     spec:
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       automountServiceAccountToken: false
-      # A member keeps running for as long as the cluster cannot spare it, up to a week. Otherwise it stops within seconds.
+      # A member keeps running for as long as the cluster cannot spare it, up to this time. Otherwise it stops within seconds.
       terminationGracePeriodSeconds: 604800
       affinity:
         podAntiAffinity:
@@ -484,9 +493,9 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: keys, secret: {secretName: synod-keys, defaultMode: 288}}
-        - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
-        - {name: operator, secret: {secretName: synod-operator, defaultMode: 288, optional: true}}
+        - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
+        - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
+        - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -500,12 +509,15 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: learner
-  namespace: synod
+  name: "learner"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
+  annotations:
+    synod/chart: "synod"
+    synod/checksum: "245626b5cd3019625b0013b3e88b542ad4e652c376ac0cd649c80b24ca0e62f7"
 spec:
-  serviceName: learner
+  serviceName: "learner"
   replicas: 2
   # No member is ready without the others, so all must start together.
   podManagementPolicy: Parallel
@@ -520,21 +532,24 @@ spec:
         app.kubernetes.io/name: learner
         app.kubernetes.io/part-of: synod
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/scheme: http
+        prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8800"
-        prometheus.io/path: /actuator/prometheus
+        prometheus.io/scheme: "http"
+        prometheus.io/scrape: "true"
+        # A service reads the members' names only when it starts, so another domain must replace the pod.
+        synod/cluster-domain: "cluster.local"
     spec:
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       automountServiceAccountToken: false
-      # A member keeps running for as long as the cluster cannot spare it, up to a week. Otherwise it stops within seconds.
+      # A member keeps running for as long as the cluster cannot spare it, up to this time. Otherwise it stops within seconds.
       terminationGracePeriodSeconds: 604800
       affinity:
         podAntiAffinity:
@@ -605,9 +620,9 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: keys, secret: {secretName: synod-keys, defaultMode: 288}}
-        - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
-        - {name: operator, secret: {secretName: synod-operator, defaultMode: 288, optional: true}}
+        - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
+        - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
+        - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -621,12 +636,15 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: proposer
-  namespace: synod
+  name: "proposer"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
+  annotations:
+    synod/chart: "synod"
+    synod/checksum: "907a9d421fbfa33e1fa8d46b5256a36a500b92cde513ceaefdd8568ba37fff2a"
 spec:
-  serviceName: proposer
+  serviceName: "proposer"
   replicas: 2
   # No member is ready without the others, so all must start together.
   podManagementPolicy: Parallel
@@ -641,21 +659,24 @@ spec:
         app.kubernetes.io/name: proposer
         app.kubernetes.io/part-of: synod
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/scheme: http
+        prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8600"
-        prometheus.io/path: /actuator/prometheus
+        prometheus.io/scheme: "http"
+        prometheus.io/scrape: "true"
+        # A service reads the members' names only when it starts, so another domain must replace the pod.
+        synod/cluster-domain: "cluster.local"
     spec:
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       automountServiceAccountToken: false
-      # A member keeps running for as long as the cluster cannot spare it, up to a week. Otherwise it stops within seconds.
+      # A member keeps running for as long as the cluster cannot spare it, up to this time. Otherwise it stops within seconds.
       terminationGracePeriodSeconds: 604800
       affinity:
         podAntiAffinity:
@@ -727,9 +748,9 @@ spec:
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
-        - {name: keys, secret: {secretName: synod-keys, defaultMode: 288}}
-        - {name: http, secret: {secretName: synod-http, defaultMode: 288}}
-        - {name: operator, secret: {secretName: synod-operator, defaultMode: 288, optional: true}}
+        - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
+        - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
+        - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
 ---
 # Source: synod/templates/secrets.yaml
 # A job makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
@@ -737,8 +758,8 @@ spec:
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: synod-secrets
-  namespace: synod
+  name: "synod-secrets"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
   annotations:
@@ -749,8 +770,8 @@ metadata:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: synod-secrets
-  namespace: synod
+  name: "synod-secrets"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
   annotations:
@@ -774,8 +795,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: synod-secrets
-  namespace: synod
+  name: "synod-secrets"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
   annotations:
@@ -783,14 +804,14 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: synod-secrets}
 subjects:
-  - {kind: ServiceAccount, name: synod-secrets, namespace: synod}
+  - {kind: ServiceAccount, name: synod-secrets, namespace: "synod"}
 ---
 # Source: synod/templates/secrets.yaml
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-secrets
-  namespace: synod
+  name: "synod-secrets"
+  namespace: "synod"
   labels:
     app.kubernetes.io/part-of: synod
   annotations:
@@ -801,16 +822,19 @@ spec:
   backoffLimit: 3
   # A job cannot be changed, so it must be gone before manifests with another image are applied.
   ttlSecondsAfterFinished: 120
+  # A job whose image cannot be pulled would never finish, and so would never go.
+  activeDeadlineSeconds: 900
   template:
     spec:
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       serviceAccountName: synod-secrets
       restartPolicy: Never
       containers:

@@ -32,7 +32,7 @@ resources:
   requests: {cpu: 200m, memory: 768Mi}
   limits: {memory: 1Gi}
 
-# The volume of each replica, acceptor and learner. It cannot be changed through the chart after the first install.
+# The volume of each replica, acceptor and learner. deploy/kubernetes/README.md says how to enlarge it later.
 storage:
   size: 10Gi
   # By default the cluster's default class.
@@ -43,6 +43,22 @@ storage:
 antiAffinity: preferred
 nodeSelector: {}
 tolerations: []
+# Such as [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}]. A constraint without
+# a labelSelector spreads the pods of each role.
+topologySpreadConstraints: []
+priorityClassName: ""
+# For the pods of the services, and not for those of jobs.
+podAnnotations: {}
+
+# For all pods. Set each of the three ids to null if the platform assigns them, as OpenShift does. A pod reads its secrets
+# and writes its volume through the group fsGroup, so it needs one.
+podSecurityContext:
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+
+# How long a deleted member may keep running while the cluster cannot spare it. The default is a week.
+terminationGracePeriodSeconds: 604800
 
 # With OnDelete, a replica or acceptor is updated only when you delete its pod.
 updateStrategy: RollingUpdate
@@ -53,6 +69,18 @@ clusterDomain: cluster.local
 tls:
   # A secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. If it is set, HTTP uses TLS.
   secretName: ""
+
+# Leads applications outside Kubernetes to /api and /ws. The console and the metrics stay inside.
+ingress:
+  enabled: false
+  host: ""
+  # By default the cluster's default class.
+  className: ""
+  # A secret with the certificate for that host.
+  tlsSecretName: ""
+  # The namespace of the ingress controller's pods, which the network policies then admit.
+  controllerNamespace: ""
+  annotations: {}
 
 # Lets a drain take only one pod of each role at a time.
 disruptionBudget:
@@ -76,6 +104,10 @@ backup:
   # A PersistentVolumeClaim of yours. If it is set, a CronJob keeps a backup there.
   claimName: ""
   schedule: "17 3 * * *"
+
+# Takes the place of the release's name in the names of all objects. Set it if this chart is a dependency of a chart that
+# uses the release's name itself. It cannot be changed after the first install.
+fullnameOverride: ""
 
 # Names the workloads of separate roles "acceptor", "learner" and so on, without the release's name, as the manifests in
 # deploy/kubernetes do. The namespace can then hold only one release.

@@ -1,17 +1,46 @@
+{{/* What the names of all objects begin with. */}}
+{{- define "synod.name" }}{{ .Values.fullnameOverride | default .Release.Name }}{{ end }}
+
+{{/*
+The name of a StatefulSet or CronJob, which may have 52 characters. Takes the list (root, suffix). A hash keeps shortened
+names apart.
+*/}}
+{{- define "synod.workloadName" -}}
+{{- $name := include "synod.name" (index . 0) }}{{ $suffix := index . 1 }}
+{{- if gt (len (print $name $suffix)) 52 }}
+{{- $name = printf "%s-%s" (trunc 34 $name) (sha256sum $name | trunc 8) }}
+{{- end }}
+{{- print $name $suffix }}
+{{- end }}
+
+{{/* A value as text. Helm reads every number of a file as a float, and would print ten million as 1e+07. */}}
+{{- define "synod.text" }}{{ ternary (int64 .) . (kindIs "float64" .) }}{{ end }}
+
+{{/*
+Is empty if the chart is only rendered, because lookup then does not even find an empty list. Whoever installs the chart
+may list jobs, since Helm waits for a hook in that way.
+*/}}
+{{- define "synod.hasCluster" }}{{ if lookup "batch/v1" "Job" .Release.Namespace "" }}true{{ end }}{{ end }}
+
 {{/* The roles that this release runs, as YAML: for each its name in the cluster, its count and its ports. */}}
 {{- define "synod.roles" -}}
-{{- $prefix := ternary "" (printf "%s-" .Release.Name) .Values.shortNames }}
 {{- if .Values.separateRoles }}
 {{- range $role, $port := dict "proposer" 7600 "acceptor" 7700 "learner" 7800 "client" 7900 }}
 {{ $role }}:
   role: {{ $role }}
-  name: {{ $prefix }}{{ $role }}
+  {{- if $.Values.shortNames }}
+  name: {{ $role }}
+  {{- else if eq $role "client" }}
+  name: {{ include "synod.name" $ }}-client
+  {{- else }}
+  name: {{ include "synod.workloadName" (list $ (print "-" $role)) }}
+  {{- end }}
   count: {{ get $.Values.roles (printf "%ss" $role) }}
   udp: {{ $port }}
   http: {{ add $port 1000 }}
 {{- end }}
 {{- else }}
-replica: {role: replica, name: {{ .Release.Name | quote }}, count: {{ .Values.replicas }}, udp: 7500, http: 8500}
+replica: {role: replica, name: {{ include "synod.workloadName" (list . "") | quote }}, count: {{ .Values.replicas }}, udp: 7500, http: 8500}
 {{- end }}
 {{- end }}
 
@@ -37,14 +66,14 @@ replica: {role: replica, name: {{ .Release.Name | quote }}, count: {{ .Values.re
 {{- define "synod.image" -}}
 {{- $root := index . 0 }}
 {{- with $root.Values.image.registry }}{{ trimSuffix "/" . }}/{{ end -}}
-synod-{{ index . 1 }}:{{ $root.Values.image.tag | default $root.Chart.AppVersion }}
+synod-{{ index . 1 }}:{{ include "synod.text" $root.Values.image.tag | default $root.Chart.AppVersion }}
 {{- end }}
 
 {{/* The labels that all pods of the release have, except the pod that makes the secrets. */}}
 {{- define "synod.labels" -}}
 app.kubernetes.io/part-of: synod
 {{- if not .Values.shortNames }}
-app.kubernetes.io/instance: {{ .Release.Name | quote }}
+app.kubernetes.io/instance: {{ include "synod.name" . | quote }}
 {{- end }}
 {{- end }}
 
@@ -53,7 +82,7 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- $root := index . 0 -}}
 app.kubernetes.io/name: {{ index . 1 }}
 {{- if not $root.Values.shortNames }}
-app.kubernetes.io/instance: {{ $root.Release.Name | quote }}
+app.kubernetes.io/instance: {{ include "synod.name" $root | quote }}
 {{- end }}
 {{- end }}
 
@@ -66,8 +95,8 @@ app.kubernetes.io/name: {{ index . 1 }}
 {{/* The metadata of an object. Takes the list (root, name). */}}
 {{- define "synod.metadata" -}}
 {{- $root := index . 0 -}}
-name: {{ index . 1 }}
-namespace: {{ $root.Release.Namespace }}
+name: {{ index . 1 | quote }}
+namespace: {{ quote $root.Release.Namespace }}
 labels:
   {{- include "synod.labels" $root | nindent 2 }}
 {{- end }}

@@ -13,13 +13,17 @@ nodeSelector: {{ toJson . }}
 {{- with .Values.tolerations }}
 tolerations: {{ toJson . }}
 {{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
+{{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- /* With --reuse-values, a release of version 0.4.0 lacks every value that has been added since. */}}
+{{- $ids := dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001 }}
+{{- range $name, $value := ternary .Values.podSecurityContext $ids (hasKey .Values "podSecurityContext") }}
+{{- if not (kindIs "invalid" $value) }}{{ $_ := set $context $name $value }}{{ end }}
+{{- end }}
 securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: {type: RuntimeDefault}
+  {{- toYaml $context | nindent 2 }}
 {{- end }}
 
 {{/* The fields that every container has. Takes the list (root, name of the image's role). */}}
@@ -44,14 +48,14 @@ The secrets that a pod mounts, as YAML: the folder under /etc/synod, and the sec
 name). No pod has both kinds of key, and a client-service does not have the operator's token.
 */}}
 {{- define "synod.secrets" -}}
-{{- $root := index . 0 }}{{ $role := index . 1 }}{{ $release := $root.Release.Name }}
-{{- if has $role (list "client" "backup") }}
+{{- $root := index . 0 }}{{ $role := index . 1 }}{{ $release := include "synod.name" $root }}
+{{- if has $role (list "client" "backup" "rollback") }}
 client: {{ $release }}-client-keys
 {{- else }}
 cluster: {{ $release }}-keys
 {{- end }}
 http: {{ $release }}-http
-{{- if ne $role "client" }}
+{{- if not (has $role (list "client" "rollback")) }}
 operator: {{ $release }}-operator
 {{- end }}
 {{- with $root.Values.tls.secretName }}
@@ -84,13 +88,14 @@ tls: {{ . | quote }}
 
 {{/*
 Takes the list (root, role's name). The mode 288 is 0440, for the pod's group. Whoever has made the tokens by hand may
-keep the operator's token outside the cluster.
+keep the operator's token outside the cluster. The check before a rollback must start whatever the release lacks.
 */}}
 {{- define "synod.volumes" -}}
+{{- $optional := eq (index . 1) "rollback" -}}
 - {name: tmp, emptyDir: {}}
-- {name: members, configMap: {name: {{ (index . 0).Release.Name }}-members}}
+- {name: members, configMap: {name: {{ include "synod.name" (index . 0) }}-members{{ if $optional }}, optional: true{{ end }}}}
 {{- range $folder, $secret := include "synod.secrets" . | fromYaml }}
-- {name: {{ include "synod.volumeName" $folder }}, secret: {secretName: {{ $secret }}, defaultMode: 288{{ if eq $folder "operator" }}, optional: true{{ end }}}}
+- {name: {{ include "synod.volumeName" $folder }}, secret: {secretName: {{ quote $secret }}, defaultMode: 288{{ if or $optional (eq $folder "operator") }}, optional: true{{ end }}}}
 {{- end }}
 {{- end }}
 
@@ -102,22 +107,32 @@ metadata:
   labels:
     {{- include "synod.roleLabels" $of | nindent 4 }}
   annotations:
-    prometheus.io/scrape: "true"
-    prometheus.io/scheme: {{ lower $scheme }}
-    prometheus.io/port: "{{ $role.http }}"
-    prometheus.io/path: /actuator/prometheus
+    {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/scheme" (lower $scheme)
+      "prometheus.io/port" $role.http "prometheus.io/path" "/actuator/prometheus" }}
+    {{- range $name, $value := mergeOverwrite $annotations ($values.podAnnotations | default dict) }}
+    {{ $name }}: {{ include "synod.text" $value | quote }}
+    {{- end }}
+    # A service reads the members' names only when it starts, so another domain must replace the pod.
+    synod/cluster-domain: {{ quote $values.clusterDomain }}
 spec:
   {{- include "synod.podFields" $root | nindent 2 }}
   automountServiceAccountToken: false
   {{- if eq $role.role "client" }}
   terminationGracePeriodSeconds: 30
   {{- else }}
-  # A member keeps running for as long as the cluster cannot spare it, up to a week. Otherwise it stops within seconds.
-  terminationGracePeriodSeconds: 604800
+  # A member keeps running for as long as the cluster cannot spare it, up to this time. Otherwise it stops within seconds.
+  terminationGracePeriodSeconds: {{ $values.terminationGracePeriodSeconds | default 604800 | int64 }}
+  {{- end }}
+  {{- $sameRole := dict "matchLabels" (include "synod.selector" $of | fromYaml) }}
+  {{- with $values.topologySpreadConstraints }}
+  topologySpreadConstraints:
+    {{- range . }}
+    - {{ set (deepCopy .) "labelSelector" (.labelSelector | default $sameRole) | toJson }}
+    {{- end }}
   {{- end }}
   affinity:
     podAntiAffinity:
-      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "synod.selector" $of | fromYaml)) }}
+      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $sameRole }}
       {{- if and (eq $values.antiAffinity "required") (has $role.role (list "replica" "acceptor")) }}
       requiredDuringSchedulingIgnoredDuringExecution:
         {{- list $term | toYaml | nindent 8 }}
@@ -132,7 +147,7 @@ spec:
         - {name: paxos, containerPort: {{ $role.udp }}, protocol: UDP}
         - {name: http, containerPort: {{ $role.http }}, protocol: TCP}
       envFrom:
-        - configMapRef: {name: {{ $root.Release.Name }}-cluster}
+        - configMapRef: {name: {{ include "synod.name" $root }}-cluster}
       env:
         {{- if eq $role.role "client" }}
         - {name: PAXOS_ID, value: "0"}
@@ -150,6 +165,7 @@ spec:
         - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
         - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
         - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/tls/ca.crt"}
+        - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
         - {name: SERVER_SSL_BUNDLE, value: server}
         - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
         {{- end }}
@@ -157,9 +173,8 @@ spec:
         - {name: SYNOD_JAVA_OPTS, value: {{ quote . }}}
         {{- end }}
         {{- range $name, $value := $values.properties }}
-        {{- /* Helm reads every number of a file as a float, and would print ten million as 1e+07. */}}
         - name: {{ $name | replace "-" "" | replace "." "_" | upper }}
-          value: {{ ternary (int64 $value) $value (kindIs "float64" $value) | quote }}
+          value: {{ include "synod.text" $value | quote }}
         {{- end }}
       # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
       startupProbe:
@@ -183,7 +198,7 @@ spec:
       lifecycle:
         preStop:
           exec:
-            command: [/opt/synod/bin/before-stop, {{ $root.Release.Name }}-ready]
+            command: [/opt/synod/bin/before-stop, {{ include "synod.name" $root }}-ready]
       resources:
         {{- toYaml $values.resources | nindent 8 }}
       volumeMounts:

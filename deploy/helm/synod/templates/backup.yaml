@@ -5,7 +5,7 @@
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  {{- include "synod.metadata" (list $ (printf "%s-%s" $.Release.Name $job)) | nindent 2 }}
+  {{- include "synod.metadata" (list $ (include "synod.workloadName" (list $ (print "-" $job)))) | nindent 2 }}
 spec:
   {{- if eq $job "backup" }}
   schedule: {{ quote $.Values.backup.schedule }}

@@ -5,22 +5,40 @@
 {{- fail "replicas has no effect with separateRoles: set roles.acceptors, roles.proposers and roles.learners" }}
 {{- end }}
 
+{{- if and (hasKey .Values "enabled") (not .Values.enabled) }}
+{{- fail "enabled=false has an effect only as the condition of a dependency: add 'condition: synod.enabled' to the Chart.yaml that depends on this chart" }}
+{{- end }}
+
 {{- $own := printf "data-%s-0" ($roles.replica | default $roles.acceptor).name }}
 {{- if not (lookup "v1" "PersistentVolumeClaim" $namespace $own) }}
-{{- range compact (list .Release.Name (printf "%s-acceptor" .Release.Name) (ternary "acceptor" "" .Release.IsUpgrade)) }}
+{{- range compact (list (include "synod.workloadName" (list . "")) (include "synod.workloadName" (list . "-acceptor")) (ternary "acceptor" "" .Release.IsUpgrade)) }}
 {{- if lookup "v1" "PersistentVolumeClaim" $namespace (printf "data-%s-0" .) }}
 {{- fail (printf "the claim data-%s-0 shows that this release ran with another separateRoles or shortNames, and new pods would begin an empty log. Keep those values, or restore a backup into another release" .) }}
+{{- end }}
+{{- end }}
+{{- if .Release.IsUpgrade }}
+{{- range (lookup "apps/v1" "StatefulSet" $namespace "").items }}
+{{- /* A release may have this chart several times, under aliases. */}}
+{{- $isOwn := and (eq (dig "annotations" "meta.helm.sh/release-name" "" .metadata) $.Release.Name)
+  (eq (dig "labels" "app.kubernetes.io/part-of" "" .metadata) "synod")
+  (eq (dig "annotations" "synod/chart" $.Chart.Name .metadata) $.Chart.Name) }}
+{{- $name := dig "labels" "app.kubernetes.io/instance" "" .metadata }}
+{{- if and $isOwn $name (ne $name (include "synod.name" $)) }}
+{{- fail (printf "this release runs under the name %s, and pods with another name would begin an empty log. Set fullnameOverride=%s" $name $name) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
 
 {{- /* A pod that was removed from the members is not ready. */}}
-{{- range omit $roles "client" }}
-{{- $leaving := printf "%s-%d" .name (int .count) }}
-{{- $pod := lookup "v1" "Pod" $namespace $leaving }}
-{{- range dig "status" "conditions" list $pod }}
+{{- range $role := omit $roles "client" }}
+{{- $running := lookup "apps/v1" "StatefulSet" $namespace .name | dig "spec" "replicas" 0 }}
+{{- range untilStep (int .count) (max $running (add1 .count) | int) 1 }}
+{{- $leaving := printf "%s-%d" $role.name . }}
+{{- range lookup "v1" "Pod" $namespace $leaving | dig "status" "conditions" list }}
 {{- if and (eq .type "Ready") (eq .status "True") }}
 {{- fail (printf "these values would stop %s, which is a member. To keep the release's values, add --reset-then-reuse-values. To shrink, first run 'synod members remove', and wait until the pod is not ready" $leaving) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

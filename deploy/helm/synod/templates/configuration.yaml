@@ -11,7 +11,7 @@ cannot do, and every pod's resolver adds the domain. A certificate needs the ful
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "synod.metadata" (list . (printf "%s-cluster" .Release.Name)) | nindent 2 }}
+  {{- include "synod.metadata" (list . (printf "%s-cluster" (include "synod.name" .))) | nindent 2 }}
 data:
   {{- range omit $roles "client" }}
   PAXOS_CLUSTER_{{ upper .role }}S: {{ include "synod.addresses" (list . $forServices) }}
@@ -26,7 +26,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "synod.metadata" (list . (printf "%s-members" .Release.Name)) | nindent 2 }}
+  {{- include "synod.metadata" (list . (printf "%s-members" (include "synod.name" .))) | nindent 2 }}
 data:
   cluster.properties: |
     {{- range omit $roles "client" }}
@@ -34,6 +34,6 @@ data:
     {{- end }}
     {{- range $name, $value := .Values.properties }}
     {{- if regexMatch "^paxos\\.(cluster|quorum|timing|limits)\\." $name }}
-    {{ $name }}={{ ternary (int64 $value) $value (kindIs "float64" $value) }}
+    {{ $name }}={{ include "synod.text" $value }}
     {{- end }}
     {{- end }}

@@ -19,8 +19,11 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   {{- include "synod.metadata" (list $ .name) | nindent 2 }}
+  annotations:
+    synod/chart: {{ quote $.Chart.Name }}
+    synod/checksum: {{ include "synod.checksum" (list $ .) | quote }}
 spec:
-  serviceName: {{ .name }}
+  serviceName: {{ quote .name }}
   replicas: {{ .count }}
   # No member is ready without the others, so all must start together.
   podManagementPolicy: Parallel

@@ -10,7 +10,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  {{- include "synod.monitoringMetadata" (list . .Release.Name) | nindent 2 }}
+  {{- include "synod.monitoringMetadata" (list . (include "synod.name" .)) | nindent 2 }}
 spec:
   selector:
     matchLabels:
@@ -22,12 +22,12 @@ spec:
       scheme: https
       tlsConfig:
         ca: {secret: {name: {{ quote . }}, key: ca.crt}}
-        serverName: {{ $.Release.Name }}-api.{{ include "synod.domain" $ }}
+        serverName: {{ include "synod.name" $ }}-api.{{ include "synod.domain" $ }}
       {{- end }}
       # The alert rules and the dashboards expect these labels.
       relabelings:
         - {action: replace, targetLabel: job, replacement: synod}
-        - {action: replace, targetLabel: cluster, replacement: {{ .Release.Namespace }}/{{ .Release.Name }}}
+        - {action: replace, targetLabel: cluster, replacement: {{ .Release.Namespace }}/{{ include "synod.name" . }}}
         - action: replace
           targetLabel: instance
           sourceLabels: [__meta_kubernetes_pod_container_name, __meta_kubernetes_pod_name]
@@ -39,7 +39,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  {{- include "synod.monitoringMetadata" (list . .Release.Name) | nindent 2 }}
+  {{- include "synod.monitoringMetadata" (list . (include "synod.name" .)) | nindent 2 }}
 spec:
   {{- .Files.Get "files/rules/synod.yml" | fromYaml | toYaml | nindent 2 }}
 {{- end }}
@@ -48,7 +48,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "synod.monitoringMetadata" (list . (printf "%s-dashboards" .Release.Name)) | nindent 2 }}
+  {{- include "synod.monitoringMetadata" (list . (printf "%s-dashboards" (include "synod.name" .))) | nindent 2 }}
     grafana_dashboard: "1"
 data:
   {{- range $path, $_ := .Files.Glob "files/dashboards/*.json" }}

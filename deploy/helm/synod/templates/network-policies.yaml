@@ -5,7 +5,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  {{- include "synod.metadata" (list . (printf "%s-peers" .Release.Name)) | nindent 2 }}
+  {{- include "synod.metadata" (list . (printf "%s-peers" (include "synod.name" .))) | nindent 2 }}
 spec:
   podSelector: {{ toJson $own }}
   policyTypes: [Ingress, Egress]
@@ -29,7 +29,7 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  {{- include "synod.metadata" (list $ (printf "%s-%s" $.Release.Name $name)) | nindent 2 }}
+  {{- include "synod.metadata" (list $ (printf "%s-%s" (include "synod.name" $) $name)) | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{ toJson $own.matchLabels }}
@@ -47,14 +47,14 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  {{- include "synod.metadata" (list . (printf "%s-monitoring" .Release.Name)) | nindent 2 }}
+  {{- include "synod.metadata" (list . (printf "%s-monitoring" (include "synod.name" .))) | nindent 2 }}
 spec:
   podSelector: {{ toJson $own }}
   policyTypes: [Ingress]
   ingress:
     - from:
         - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: {{ quote .Values.networkPolicy.prometheusNamespace }}}
+            matchLabels: {kubernetes.io/metadata.name: {{ include "synod.text" .Values.networkPolicy.prometheusNamespace | quote }}}
       ports:
         - {port: http, protocol: TCP}
 {{- end }}

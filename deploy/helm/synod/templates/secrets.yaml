@@ -1,5 +1,5 @@
 {{- define "synod.hook" -}}
-{{- include "synod.metadata" (list . (printf "%s-secrets" .Release.Name)) }}
+{{- include "synod.metadata" (list . (printf "%s-secrets" (include "synod.name" .))) }}
 annotations:
   helm.sh/hook: pre-install,pre-upgrade
   helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -24,16 +24,16 @@ rules:
     verbs: [get]
     resourceNames:
       {{- range list "keys" "client-keys" "http" "operator" "application" }}
-      - {{ $.Release.Name }}-{{ . }}
+      - {{ include "synod.name" $ }}-{{ . }}
       {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   {{- include "synod.hook" . | nindent 2 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ .Release.Name }}-secrets}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "synod.name" . }}-secrets}
 subjects:
-  - {kind: ServiceAccount, name: {{ .Release.Name }}-secrets, namespace: {{ .Release.Namespace }}}
+  - {kind: ServiceAccount, name: {{ include "synod.name" . }}-secrets, namespace: {{ quote .Release.Namespace }}}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -44,15 +44,19 @@ spec:
   backoffLimit: 3
   # A job cannot be changed, so it must be gone before manifests with another image are applied.
   ttlSecondsAfterFinished: 120
+  {{- if not (include "synod.hasCluster" .) }}
+  # A job whose image cannot be pulled would never finish, and so would never go.
+  activeDeadlineSeconds: 900
+  {{- end }}
   template:
     spec:
       {{- include "synod.podFields" . | nindent 6 }}
-      serviceAccountName: {{ .Release.Name }}-secrets
+      serviceAccountName: {{ include "synod.name" . }}-secrets
       restartPolicy: Never
       containers:
         - name: secrets
           {{- include "synod.containerFields" (list . (include "synod.reader" . | fromYaml).role) | nindent 10 }}
-          command: [synod, secrets, create, {{ .Release.Name | quote }}]
+          command: [synod, secrets, create, {{ include "synod.name" . | quote }}]
           terminationMessagePolicy: FallbackToLogsOnError
           {{- include "synod.commandResources" . | nindent 10 }}
           volumeMounts:

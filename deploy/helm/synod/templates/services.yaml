@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "synod.metadata" (list . (printf "%s-api" .Release.Name)) | nindent 2 }}
+  {{- include "synod.metadata" (list . (printf "%s-api" (include "synod.name" .))) | nindent 2 }}
 spec:
   selector:
     {{- include "synod.selector" (list . $reader.role) | nindent 4 }}
@@ -14,7 +14,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "synod.metadata" (list . (printf "%s-ready" .Release.Name)) | nindent 2 }}
+  {{- include "synod.metadata" (list . (printf "%s-ready" (include "synod.name" .))) | nindent 2 }}
 spec:
   clusterIP: None
   selector:
