@@ -109,3 +109,12 @@ def test_an_erasure_passes_a_host_that_cannot_erase_and_names_the_cause_if_none_
         log.erase("s")
     hosts[-1].erasure_refusal = None
     assert log.erase("s").found is False
+
+
+def test_a_balancer_may_ask_a_host_that_is_cut_off(
+    log: synod.Log[int], stored: MockLog, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stale = {"complete": False, "missing": ["learner 0"]}
+    position, current, changes = log.erase("s").position, stored.erasure, [stale]
+    monkeypatch.setattr(stored, "erasure", lambda instance: current(instance) | (changes.pop() if changes else {}))
+    assert log.erasure(position).is_complete

@@ -83,9 +83,14 @@ export async function erasure(cluster: Cluster, position: Position, options: Era
     if (point.log !== position.log) {
       throw new OtherLogError(`the erasure at ${position.toString()} is not of the present log; erase again`);
     }
-    const raw = await cluster.get<RawErasure>(origin, `/api/erasures/${position.instance}`, abort);
-    if (raw.logId !== point.log) throw new Failure('busy', 'the log is changing');
-    return erasureOf(raw);
+    // A balancer that takes turns may give the next request to that very host each time, so ask a second time.
+    let best: RawErasure | undefined;
+    for (let asked = 0; asked < 2 && !best?.complete; asked++) {
+      const raw = await cluster.get<RawErasure>(origin, `/api/erasures/${position.instance}`, abort);
+      if (raw.logId === point.log && raw.missing.length < (best?.missing.length ?? Infinity)) best = raw;
+    }
+    if (best === undefined) throw new Failure('busy', 'the log is changing');
+    return erasureOf(best);
   });
 }
 

@@ -22,6 +22,7 @@ async function run(t: TestContext, body: string, inWorker = false) {
 
 for (const [way, body, status] of [
   ['the last line', APPEND, 0],
+  ['an event with the name of a signal', `process.on('SIGINT', () => {}); ${APPEND} process.emit('SIGINT');`, 0],
   ['a signal', APPEND + KILL, 'SIGTERM'],
   ['a signal to two copies', `const other = await (await import('synod-client')).connect(url);
     for (let n = 0; n < 500; n++) (n % 2 ? log : other).append(n); ${KILL}`, 'SIGTERM'],

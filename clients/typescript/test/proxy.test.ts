@@ -32,6 +32,14 @@ test('an answer of a proxy is an outage, and no verdict', async (t) => {
   assert.equal(String(await log.consumer('c').position()), `${mock.id}/1:0`);
 });
 
+test('a balancer may ask a host that is cut off about an erasure', async (t) => {
+  const { mock, own, log } = await proxied(t);
+  const { position } = await log.erase('s');
+  own.push([200, JSON.stringify({ log: mock.id, instance: mock.last })],
+    [200, JSON.stringify({ ...mock.erasure(mock.last), complete: false, missing: ['learner 0'] })]);
+  assert.equal((await log.erasure(position)).isComplete, true);
+});
+
 test('a 413 is final', async (t) => {
   const { own, log } = await proxied(t);
   own.push([413, '<html>']);

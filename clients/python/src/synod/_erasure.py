@@ -62,10 +62,17 @@ async def erasure(cluster: Cluster, position: Position) -> Erasure:
         # A host that is cut off would call the others missing for ever.
         if (await Reader(cluster, ()).end_at(host)).log != position.log:
             raise OtherLogError(f"the erasure at {position} is not of the present log; erase again")
-        answer = await cluster.get(host, f"/api/erasures/{instance_of(position)}")
-        if answer["logId"] != position.log:
+        # A balancer that takes turns may give the next request to that very host each time, so ask a second time.
+        states = []
+        for _ in range(2):
+            answer = await cluster.get(host, f"/api/erasures/{instance_of(position)}")
+            if answer["logId"] == position.log:
+                states.append(_erasure_of(answer))
+                if answer["complete"]:
+                    break
+        if not states:
             raise HostError("it is changing to another log")
-        return _erasure_of(answer)
+        return min(states, key=lambda state: len(state.missing))
 
     return await cluster.ask("reads", attempt)
 

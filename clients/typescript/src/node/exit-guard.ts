@@ -44,7 +44,9 @@ class ProcessGuard implements ExitGuard {
     for (const signal of SIGNALS) process.off(signal, this.#onSignal);
   }
 
-  readonly #onSignal = (signal: NodeJS.Signals): void => {
+  readonly #onSignal = (signal?: NodeJS.Signals): void => {
+    // An application calls its own listeners with `process.emit('SIGINT')`, which is no signal and ends nothing.
+    if (signal === undefined) return;
     if (process.listenerCount(signal) > 1) {
       this.#standAside(signal);
       return;
