@@ -2,6 +2,7 @@
 
 import gc
 import os
+import signal
 import subprocess
 import sys
 import threading
@@ -31,7 +32,23 @@ async def main():
     for n in range(50):
         await log.submit(n)
 """
+KILL = "os.kill(os.getpid(), signal.SIGTERM)"
+TERMINATED = {
+    "plain": CONNECT + f"fill(); {KILL}; time.sleep(9)",
+    "thread": CONNECT + f"threading.Thread(target=lambda: (fill(), {KILL})).start(); time.sleep(9)",
+    "asyncio": AIO + f"    {KILL}; await asyncio.sleep(9)\nasyncio.run(main())",
+    "asyncio that ends": AIO + f"    {KILL}\nasyncio.run(main())",
+    "gevent": GEVENT + CONNECT + f"fill(); {KILL}; time.sleep(9)",
+}
 PROGRAMS = {
+    "earlier handler": "signal.signal(signal.SIGTERM, fill)\n" + CONNECT + KILL,
+    "handler that calls ours": CONNECT
+    + f"ours = signal.signal(signal.SIGTERM, lambda *given: ours(*given)); {KILL}; time.sleep(0.3); fill()",
+    "signal given back": CONNECT
+    + "fill(); log.close(); assert (signal.getsignal(signal.SIGTERM), signal.set_wakeup_fd(-1)) == (0, -1)",
+    "child terminated at once": f"os.register_at_fork(after_in_child=lambda: {KILL})\n"
+    + FORK
+    + "if os.fork(): assert os.wait()[1] == signal.SIGTERM; time.sleep(0.3); fill()",
     "exit in with": CONNECT + "with log: fill(); sys.exit(0)",
     "never closed": CONNECT + "fill()",
     "thread after main": CONNECT + LATE,
@@ -78,6 +95,20 @@ def run(folder: Path, url: str, program: str) -> tuple[int, str]:
 def test_submitted_appends_are_written(tmp_path: Path, url: str, stored: MockLog, name: str) -> None:
     assert run(tmp_path, url, PROGRAMS[name]) == (0, "")
     assert stored.values() == list(range(50))
+
+
+@pytest.mark.parametrize("name", TERMINATED)
+def test_sigterm_waits_for_submitted_appends(tmp_path: Path, url: str, stored: MockLog, name: str) -> None:
+    assert run(tmp_path, url, TERMINATED[name]) == (-signal.SIGTERM, "")
+    assert stored.values() == list(range(50))
+
+
+def test_sigterm_in_an_outage_says_what_is_left(tmp_path: Path, url: str, hosts: list[MockHost]) -> None:
+    for host in hosts:
+        host.hang()
+    status, said = run(tmp_path, url, "import synod; synod._exit._GRACE_SECONDS = 0.2\n" + TERMINATED["plain"])
+    assert status == -signal.SIGTERM
+    assert "50 appends are left without an outcome" in said
 
 
 def test_a_loop_that_is_not_shut_down_leaves_an_error(tmp_path: Path, url: str) -> None:

@@ -1,20 +1,25 @@
 """Writes the last appends and releases the consumers of logs that are open when their process ends."""
 
+import asyncio
 import atexit
 import multiprocessing
 import multiprocessing.util
 import os
-import signal
-import socket
 import threading
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from functools import cache
 from typing import Any
 
 from ._cluster import ClosedError
+from ._native import Latch
 from ._session import Session
+from ._sigterm import SigtermGuard
 from ._thread import LoopThread
+
+_GRACE_SECONDS = 5.0
+"""Half of the time that Docker gives a container to stop."""
 
 # A forked process keeps its parent's sessions here for good. Finalizing them would take the parent's sockets out of
 # the epoll instance that both processes share.
@@ -29,20 +34,35 @@ def watch(session: Session[Any]) -> None:
             _sessions.discard(other)
             other.writer.report_abandoned()
     _sessions.add(session)
-    session.on_closed = _sessions.discard
+    session.on_closed = _forget
+    _sigterm.install()
     _watch_worker(multiprocessing.current_process())
     if threading.get_ident() == threading.main_thread().ident and not threading.main_thread().is_alive():
         # The caller is a function of atexit. If it has only now imported this module, Python will not call our own.
         _exiting_process = os.getpid()
 
 
+def _forget(session: Session[Any]) -> None:
+    _sessions.discard(session)
+    release_signal()
+
+
+def release_signal() -> None:
+    """Gives SIGTERM back if no log is open, and the caller is the main thread."""
+    if not _own_sessions():
+        _sigterm.remove()
+
+
+def is_ending() -> bool:
+    return _exiting_process == os.getpid()
+
+
 def promise_flush() -> bool:
     """Arranges that the appends so far are flushed when the process ends. Returns false if it is too late for that."""
-    process = multiprocessing.current_process()
-    _watch_worker(process)
-    if process.daemon and threading.current_thread() is threading.main_thread():
-        _watch_termination(process)
-    return _exiting_process != os.getpid() and not multiprocessing.util.is_exiting()
+    _watch_worker(multiprocessing.current_process())
+    if threading.current_thread() is threading.main_thread():
+        _sigterm.install()
+    return not is_ending() and not multiprocessing.util.is_exiting()
 
 
 def _own_sessions() -> list[Session[Any]]:
@@ -75,33 +95,51 @@ def _watch_worker(_process: object) -> None:
         multiprocessing.util.Finalize(None, finalize, exitpriority=100)
 
 
-@cache
-def _watch_termination(_process: object) -> None:
-    """SIGTERM is the ordinary end of a daemonic worker, as after `with Pool()`, and nobody sees its exit status."""
-    if os.name != "posix" or signal.getsignal(signal.SIGTERM) != signal.SIG_DFL:
+def _terminate(end: Callable[[], None]) -> None:
+    global _exiting_process
+    _exiting_process = os.getpid()
+    if os.getpid() == 1:
+        # SIGTERM does not end the first process of a container. Until SIGKILL comes, each submit waits for its outcome.
         return
-    signal.signal(signal.SIGTERM, _terminate)
-    signals, wakeup = socket.socketpair()
-    wakeup.setblocking(False)
-    if (former := signal.set_wakeup_fd(wakeup.fileno())) != -1:
-        signal.set_wakeup_fd(former)
-    os.register_at_fork(after_in_child=lambda: signal.set_wakeup_fd(former))
+    busy = [one for one in _own_sessions() if (one.writer.pending or one.claims) and one.bridge.loop.is_running()]
 
-    def stand_in() -> None:
-        # Python runs no handler while the main thread is in native code, and the worker must end all the same.
-        with signals, wakeup:
-            while signal.SIGTERM not in signals.recv(64) or signal.getsignal(signal.SIGTERM) is not _terminate:
-                pass
-            _wind_down()
-            time.sleep(0.2)
-            os._exit(128 + signal.SIGTERM)
+    def finish() -> None:
+        try:
+            _await_wind_down(busy)
+            for session in _own_sessions():
+                session.writer.report_abandoned()
+        finally:
+            end()
 
-    threading.Thread(target=stand_in, name="synod-sigterm", daemon=True).start()
+    with suppress(RuntimeError):
+        if asyncio.get_running_loop() in [session.bridge.loop for session in busy]:
+            # The signal has interrupted the loop that has to do the work.
+            threading.Thread(target=finish, name="synod-exit").start()
+            return
+    finish()
 
 
-def _terminate(*_: object) -> None:
-    signal.signal(signal.SIGTERM, signal.SIG_DFL)
-    try:
-        _wind_down()
-    finally:
-        signal.raise_signal(signal.SIGTERM)
+def _await_wind_down(sessions: list[Session[Any]]) -> None:
+    tasks: dict[Session[Any], asyncio.Task[None]] = {}
+
+    def begin(session: Session[Any]) -> None:
+        tasks[session] = asyncio.create_task(session.wind_down(stops_consumers=True))
+
+    def is_over(session: Session[Any]) -> bool:
+        # A loop that shuts down cancels the task, and then closes the session.
+        task = tasks.get(session)
+        return session not in _sessions or (task is not None and task.done() and not task.cancelled())
+
+    for session in sessions:
+        with suppress(RuntimeError):
+            session.bridge.loop.call_soon_threadsafe(begin, session)
+    seconds = _GRACE_SECONDS
+    if multiprocessing.current_process().daemon:
+        # SIGTERM is the ordinary end of such a worker, as after `with Pool()`, and no SIGKILL follows.
+        seconds += max((session.cluster.timeout for session in sessions), default=0)
+    deadline = time.monotonic() + seconds
+    while not all(map(is_over, sessions)) and time.monotonic() < deadline:
+        Latch().wait(0.01)
+
+
+_sigterm = SigtermGuard(_terminate)

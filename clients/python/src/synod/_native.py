@@ -21,6 +21,10 @@ def _gevent() -> Any:
     return sys.modules["gevent"] if monkey and monkey.is_anything_patched() else None
 
 
+def has_greenlets() -> bool:
+    return _gevent() is not None
+
+
 def start_thread(serve: Callable[[], None]) -> threading.Thread | None:
     """Starts a daemon thread of the operating system. Under gevent there is no object for it.
 

@@ -13,7 +13,7 @@ from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._errors import InvalidRequestError
-from ._exit import promise_flush
+from ._exit import promise_flush, release_signal
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -172,6 +172,7 @@ class Log(Generic[T]):
                     thread.block_on(session.close(error))
             finally:
                 thread.join()
+                release_signal()
 
 
 class Receipt:

@@ -197,6 +197,11 @@ class Writer:
         failed, self._unseen = self._unseen, {}
         return [ticket for ticket in failed.copy() if not ticket.is_awaited]
 
+    @property
+    def pending(self) -> int:
+        """How many appends have no outcome. Another thread may count one twice while the loop takes it."""
+        return max(len(self._offered), self._offered_count) + len(self._open)
+
     def report_abandoned(self) -> None:
         """Logs what no call is left to raise."""
         if failed := self._take_unseen():

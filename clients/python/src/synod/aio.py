@@ -17,6 +17,7 @@ from ._codec import JSON, Codec
 from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
+from ._exit import is_ending
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -129,7 +130,10 @@ class Log(Generic[T]):
         """Like `append`, but does not wait for the outcome. It waits only while too many appends have none."""
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
         writer = self._session.writer
-        return Receipt(writer, await writer.submit(encode(self._sessions.codec, append)))
+        ticket = await writer.submit(encode(self._sessions.codec, append))
+        if is_ending():
+            await writer.drain()
+        return Receipt(writer, ticket)
 
     async def flush(self) -> None:
         """Waits for the earlier appends of this event loop, and raises the first failure that no receipt has raised."""
