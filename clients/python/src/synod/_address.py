@@ -1,11 +1,11 @@
 """Connection strings."""
 
 import re
-import ssl
 from dataclasses import dataclass, field
 from urllib.parse import unquote
 
 from ._errors import InvalidRequestError
+from ._trust import Trust
 
 _REPLICA_PORT = 8500
 _PREFIX = re.compile(r"(/(?!\.\.?(/|$))([\w.~-]|%[0-9a-fA-F]{2})+)*", re.ASCII)
@@ -18,7 +18,7 @@ class Address:
 
     hosts: tuple[str, ...]
     token: str | None = field(repr=False)
-    tls: ssl.SSLContext | None
+    tls: Trust | None
     prefix: str
     """What comes before the paths of the API at every host, such as `/synod`. It may be empty."""
 
@@ -53,9 +53,9 @@ def _host(text: str, number: int) -> str:
     return f"{match[1]}:{port}"
 
 
-def _tls(authority_file: str) -> ssl.SSLContext:
+def _tls(authority_file: str) -> Trust:
     try:
-        return ssl.create_default_context(cafile=authority_file or None)
+        return Trust(authority_file)
     except OSError as error:
         raise _wrong(f"names a file as ca from which no certificate can be read ({error.strerror})") from None
 

@@ -123,7 +123,7 @@ class Cluster:
                 f"ws{'s' if self._tls else ''}://{host}{self._prefix}{path}",
                 host=address,
                 additional_headers=self._tokens.authorization(),
-                ssl=self._tls,
+                ssl=self._tls.context() if self._tls else None,
                 proxy=None,
                 compression=None,
                 open_timeout=None,

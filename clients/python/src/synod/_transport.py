@@ -17,6 +17,7 @@ import httpcore
 import httpx
 
 from ._native import in_thread
+from ._trust import Trust
 
 R = TypeVar("R")
 
@@ -44,8 +45,9 @@ async def _addresses(name: str) -> list[str]:
 class Transport(httpx.AsyncBaseTransport):
     """Serves one request at a time. It has no timeouts, because its callers cancel what takes too long."""
 
-    def __init__(self, tls: ssl.SSLContext | None) -> None:
-        self._pool = httpcore.AsyncConnectionPool(tls, keepalive_expiry=5, network_backend=_Backend())
+    def __init__(self, tls: Trust | None) -> None:
+        context = tls.context() if tls else None
+        self._pool = httpcore.AsyncConnectionPool(context, keepalive_expiry=5, network_backend=_Backend(tls))
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
         try:
@@ -67,15 +69,19 @@ class Transport(httpx.AsyncBaseTransport):
 
 
 class _Backend(httpcore.AsyncNetworkBackend):
+    def __init__(self, tls: Trust | None) -> None:
+        self._tls = tls
+
     async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> httpcore.AsyncNetworkStream:
         try:
-            return _Stream(*await connect_to(host, lambda address: asyncio.open_connection(address, port)))
+            return _Stream(self._tls, *await connect_to(host, lambda address: asyncio.open_connection(address, port)))
         except OSError as error:
             raise httpcore.ConnectError(error) from error
 
 
 class _Stream(httpcore.AsyncNetworkStream):
-    def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    def __init__(self, tls: Trust | None, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        self._tls = tls
         self._reader = reader
         self._writer = writer
 
@@ -83,7 +89,9 @@ class _Stream(httpcore.AsyncNetworkStream):
         self, ssl_context: ssl.SSLContext, server_hostname: str | None = None, *_: Any, **__: Any
     ) -> httpcore.AsyncNetworkStream:
         try:
-            await self._writer.start_tls(ssl_context, server_hostname=server_hostname)
+            # The pool knows only the context with which it was made.
+            newest = self._tls.context() if self._tls else ssl_context
+            await self._writer.start_tls(newest, server_hostname=server_hostname)
         except BaseException as error:
             await self.aclose()
             if isinstance(error, OSError):

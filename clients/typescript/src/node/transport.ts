@@ -1,5 +1,5 @@
 import { createHash, randomBytes, X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { hostname } from 'node:os';
@@ -21,7 +21,7 @@ export class NodeTransport implements Transport {
 
   constructor({ origins, caFile }: Address, private readonly tokens: Tokens) {
     this.#agent = origins[0]?.startsWith('https:')
-      ? new https.Agent({ keepAlive: true, ca: caFile === undefined ? undefined : readAuthority(caFile) })
+      ? caFile === undefined ? new https.Agent({ keepAlive: true }) : new AuthorityAgent(caFile)
       : new http.Agent({ keepAlive: true });
   }
 
@@ -73,6 +73,30 @@ export class NodeTransport implements Transport {
 
   close(): void {
     this.#agent.destroy();
+  }
+}
+
+/** Reads the file of authorities for each new connection, so that a renewed file needs no restart. */
+class AuthorityAgent extends https.Agent {
+  #ca: string;
+  #hasWarned = false;
+
+  constructor(private readonly file: string) {
+    // A session that is resumed would skip the check of the certificate.
+    super({ keepAlive: true, maxCachedSessions: 0 });
+    this.#ca = readAuthority(file);
+  }
+
+  override createConnection(...[options, done]: Parameters<https.Agent['createConnection']>) {
+    try {
+      // A pipe can be read only once.
+      if (statSync(this.file).isFile()) this.#ca = readAuthority(this.file);
+      this.#hasWarned = false;
+    } catch (error) {
+      if (!this.#hasWarned) process.emitWarning(`synod: the former authorities stay trusted: ${messageOf(error)}`);
+      this.#hasWarned = true;
+    }
+    return super.createConnection({ ...options, ca: this.#ca }, done);
   }
 }
 

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -15,10 +16,11 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class NamingSocketFactory extends SSLSocketFactory {
 
-    private final SSLSocketFactory sockets;
+    /** Is asked for a factory each time, because it may be a {@link RenewableTls}. */
+    private final SSLContext tls;
 
-    NamingSocketFactory(SSLSocketFactory sockets) {
-        this.sockets = sockets;
+    NamingSocketFactory(SSLContext tls) {
+        this.tls = tls;
     }
 
     private static Socket naming(Socket socket, String host) {
@@ -32,36 +34,36 @@ final class NamingSocketFactory extends SSLSocketFactory {
 
     @Override
     public Socket createSocket(Socket connected, String host, int port, boolean autoClose) throws IOException {
-        return naming(sockets.createSocket(connected, host, port, autoClose), host);
+        return naming(tls.getSocketFactory().createSocket(connected, host, port, autoClose), host);
     }
 
     @Override
     public Socket createSocket(String host, int port) throws IOException {
-        return naming(sockets.createSocket(host, port), host);
+        return naming(tls.getSocketFactory().createSocket(host, port), host);
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-        return naming(sockets.createSocket(host, port, local, localPort), host);
+        return naming(tls.getSocketFactory().createSocket(host, port, local, localPort), host);
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) throws IOException {
-        return sockets.createSocket(host, port);
+        return tls.getSocketFactory().createSocket(host, port);
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-        return sockets.createSocket(host, port, local, localPort);
+        return tls.getSocketFactory().createSocket(host, port, local, localPort);
     }
 
     @Override
     public String[] getDefaultCipherSuites() {
-        return sockets.getDefaultCipherSuites();
+        return tls.getSocketFactory().getDefaultCipherSuites();
     }
 
     @Override
     public String[] getSupportedCipherSuites() {
-        return sockets.getSupportedCipherSuites();
+        return tls.getSocketFactory().getSupportedCipherSuites();
     }
 }

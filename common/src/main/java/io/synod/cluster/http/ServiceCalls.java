@@ -18,16 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +81,7 @@ public final class ServiceCalls {
         this.connector = connector;
         this.tokenFile = tokenFile;
         this.tls = tls;
-        this.sockets = tls == null ? null : new NamingSocketFactory(tls.getSocketFactory());
+        this.sockets = tls == null ? null : new NamingSocketFactory(tls);
     }
 
     /** Returns an object whose calls use neither a token nor TLS. */
@@ -103,7 +99,7 @@ public final class ServiceCalls {
     }
 
     /**
-     * Returns an object whose calls use the given files, which must exist.
+     * Returns an object whose calls use the given files, which must exist. Both may be replaced later.
      *
      * @param tokenFile the file with the token; null for no token
      * @param caFile the PEM file with the certificates of the authorities to trust; null for no TLS
@@ -121,18 +117,8 @@ public final class ServiceCalls {
     }
 
     private static SSLContext trusting(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            int count = 0;
-            for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("ca-" + count++, certificate);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+        try {
+            return new RenewableTls(new AuthorityFile(file));
         } catch (IOException e) {
             throw ConfigurationException.unreadable("the file of certificates " + file, why(e));
         } catch (GeneralSecurityException e) {

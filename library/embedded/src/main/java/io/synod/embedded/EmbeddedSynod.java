@@ -2,6 +2,7 @@ package io.synod.embedded;
 
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.cluster.http.RenewableTls;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
 import io.synod.embedded.internal.ReplicaSettings;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +136,17 @@ public final class EmbeddedSynod {
         public Builder tls(SSLContext context) {
             tls = Objects.requireNonNull(context, "tls");
             return this;
+        }
+
+        /**
+         * Does what {@link #tls} does, with certificates that can be renewed while the member runs. Connections that
+         * are open stay open.
+         *
+         * @param newest is called at once, and then for each new connection, on any thread. It must be quick, and
+         *     should return the same context until a certificate has changed
+         */
+        public Builder renewableTls(Supplier<SSLContext> newest) {
+            return tls(new RenewableTls(Objects.requireNonNull(newest, "renewableTls")));
         }
 
         /**

@@ -5,7 +5,10 @@ import io.synod.SynodException;
 import io.synod.embedded.EmbeddedSynod;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundles;
 
@@ -42,7 +45,10 @@ final class EmbeddedSettings {
             if (bundles == null) {
                 throw new SynodException("synod.embedded.ssl-bundle is set, and the application has no SSL bundles");
             }
-            node.tls(bundles.getBundle(embedded.sslBundle()).createSslContext());
+            AtomicReference<SSLContext> newest = new AtomicReference<>();
+            bundles.addBundleUpdateHandler(embedded.sslBundle(), renewed -> newest.set(renewed.createSslContext()));
+            newest.compareAndSet(null, bundles.getBundle(embedded.sslBundle()).createSslContext());
+            node.renewableTls(() -> Objects.requireNonNull(newest.get()));
         }
         return node.start();
     }

@@ -5,6 +5,7 @@ import static io.synod.cluster.property.PaxosProperties.HTTP_BUNDLE;
 
 import io.synod.boot.config.HttpAccess;
 import io.synod.boot.endpoint.LocalCalls;
+import io.synod.cluster.http.RenewableTls;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.node.api.NodeApi;
@@ -15,6 +16,8 @@ import io.synod.node.http.Guard;
 import io.synod.node.part.HttpTokens;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.apache.catalina.core.StandardHost;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +69,13 @@ public class HttpConfiguration {
     private static SSLContext tls(String name, @Nullable SslBundles bundles) {
         try {
             if (bundles != null) {
-                return bundles.getBundle(name).createSslContext();
+                AtomicReference<SSLContext> newest = new AtomicReference<>();
+                bundles.addBundleUpdateHandler(name, renewed -> {
+                    newest.set(renewed.createSslContext());
+                    log.info("Calls to other services now use the renewed SSL bundle '{}'", name);
+                });
+                newest.compareAndSet(null, bundles.getBundle(name).createSslContext());
+                return new RenewableTls(() -> Objects.requireNonNull(newest.get()));
             }
         } catch (NoSuchSslBundleException e) {
             // Refused below.

@@ -166,9 +166,7 @@ class KubernetesIT {
     private static void requireWhole(Kubernetes cluster, KubernetesLoad load, int members) {
         cluster.await(SYNOD + "status | grep 'Healthy.* " + members + " of " + members + " acceptors vote'");
         cluster.run(ROLLED_OUT);
-        load.awaitProgress();
-        Set<String> acknowledged = load.acknowledged();
-        assertThat(load.logged()).containsAll(acknowledged);
+        load.requireNothingLost();
     }
 
     @Test

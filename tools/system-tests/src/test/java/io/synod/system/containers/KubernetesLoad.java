@@ -8,20 +8,30 @@ import java.util.stream.Collectors;
 
 /**
  * An application in a namespace of its own, which writes numbered values through two doors: by datagrams, as the Java
- * library does, and by HTTP without any retry.
+ * library does, and by HTTP without any retry. With TLS, the second door is one connection by URL to the pod
+ * {@code synod-1}.
  */
 final class KubernetesLoad implements AutoCloseable {
+
+    /** Begins the values that only take up room, which {@link #logged} leaves out. */
+    static final String FILLER = "filler";
 
     private static final String SCRIPT = """
             trap 'exit 0' TERM
             trap '' PIPE
+            . /synod/trust
             # The command ends at a value whose outcome is unknown, as it is after a restore.
             for ((run = 0; ; run++)); do
               for ((n = 0; ; n++)); do echo "udp-$run-$n" 2> /dev/null || break; sleep 0.1; done |
                 synod submit --deadline 5m >> /tmp/udp 2>> /tmp/failed || sleep 10
             done &
+            if [[ -n "${SYNOD_CA_FILE:-}" ]]; then
+              for ((n = 0; ; n++)); do echo "http-$n" 2> /dev/null || break; sleep 0.1; done |
+                synod submit --deadline 5m --url "synods://$POD?ca=$SYNOD_CA_FILE" >> /tmp/http 2>> /tmp/failed &
+              wait
+            fi
             post() {
-              exec 3<> "/dev/tcp/$API/8500"
+              exec 3<> "/dev/tcp/$API/$PORT"
               printf 'POST /api/values HTTP/1.0\\r\\nAuthorization: Bearer %s\\r\\nContent-Length: %d\\r\\n\\r\\n%s' \\
                 "$(< "$SYNOD_TOKEN_FILE")" "${#1}" "$1" >&3
               read -r -t 30 _ status _ <&3
@@ -44,6 +54,7 @@ final class KubernetesLoad implements AutoCloseable {
                   --from-literal=client.keys="$(file secret/synod-client-keys client.keys '| base64decode')" \\
                   --from-literal=application.token="$(file secret/synod-application application.token \\
                     '| base64decode')" \\
+                  --from-literal=trust='[ ! -e /tls/ca.crt ] || export SYNOD_CA_FILE=/tls/ca.crt' \\
                   --from-file=load=/dev/stdin << 'END'
                 %sEND
                 """.formatted(cluster.namespace(), SCRIPT));
@@ -57,19 +68,36 @@ final class KubernetesLoad implements AutoCloseable {
                   securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}
                   containers:
                     - name: load
-                      image: %s
+                      image: %1$s
                       command: [bash, /synod/load]
                       env:
-                        - {name: API, value: synod-api.%s}
+                        - {name: API, value: synod-api.%2$s}
+                        - {name: POD, value: synod-1.synod.%2$s.svc.cluster.local}
+                        - {name: PORT, value: "%3$s"}
                         - {name: SYNOD_CLUSTER, value: /synod/cluster.properties}
                         - {name: SYNOD_TOKEN_FILE, value: /synod/application.token}
                         - {name: PAXOS_SECURITY_KEYFILE, value: /synod/client.keys}
                       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-                      volumeMounts: [{name: synod, mountPath: /synod}]
-                  volumes: [{name: synod, secret: {secretName: synod}}]
+                      volumeMounts: [{name: synod, mountPath: /synod}, {name: tls, mountPath: /tls}]
+                  volumes:
+                    - {name: synod, secret: {secretName: synod}}
+                    - {name: tls, secret: {secretName: certificate, optional: true}}
                 END""".formatted(Kubernetes.image("replica") + ":" + System.getProperty("synod.version"),
-                cluster.namespace()));
+                cluster.namespace(),
+                cluster.run("kubectl get service synod-api -o jsonpath='{.spec.ports[0].port}'").strip()));
         own.await("kubectl exec load -- test -s /tmp/udp -a -s /tmp/http");
+    }
+
+    /** Returns the application's namespace. With a secret {@code certificate} there, the application uses TLS. */
+    Kubernetes namespace() {
+        return own;
+    }
+
+    /** Requires that both doors go on, and that the log has every value that was acknowledged. */
+    void requireNothingLost() {
+        awaitProgress();
+        Set<String> acknowledged = acknowledged();
+        assertThat(logged()).containsAll(acknowledged);
     }
 
     /** Waits until both doors have acknowledged more values. */
@@ -92,7 +120,8 @@ final class KubernetesLoad implements AutoCloseable {
 
     /** Returns the values of the log as the application reads them, and requires that none is there twice. */
     Set<String> logged() {
-        String lines = own.run("kubectl exec load -- sh -c 'synod tail 2> /dev/null'");
+        String lines = own.run("kubectl exec load -- bash -o pipefail -c '. /synod/trust; synod tail 2> /dev/null"
+                + " | cut -c -100 | grep -v " + FILLER + "'");
         assertThat(values(lines)).hasSize((int) lines.lines().count());
         return values(lines);
     }
