@@ -105,7 +105,25 @@ public final class SynodCommand implements Runnable {
         if (Boolean.getBoolean(TrainingRun.PROPERTY)) {
             TrainingRun.run();
         }
+        Thread.setDefaultUncaughtExceptionHandler(SynodCommand::reportUncaught);
         System.exit(commandLineFor(args).execute(args));
+    }
+
+    /** A command that has lost a thread for lack of memory ends, because it might wait for that thread for ever. */
+    private static void reportUncaught(Thread thread, Throwable failure) {
+        if (!(failure instanceof OutOfMemoryError)) {
+            System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+            failure.printStackTrace(System.err);
+            return;
+        }
+        try {
+            System.err.println("synod: out of memory (" + failure.getMessage() + ") with a heap of "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MB. SYNOD_CLI_JAVA_OPTS=-Xmx1g gives more, but do"
+                    + " not use that in a service's container");
+        } finally {
+            // A shutdown hook may be this thread, or wait for it.
+            Thread.ofPlatform().name("exit").daemon(false).start(() -> System.exit(ExitStatus.FAILED.code()));
+        }
     }
 
     /** Returns the whole command line, with the commands of the tools that are installed, ready to execute. */

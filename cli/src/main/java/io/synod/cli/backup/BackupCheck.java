@@ -132,8 +132,10 @@ public final class BackupCheck {
 
     /** Runs the learner's program on a backup, and returns the line of its output that has the expected form. */
     private static Matcher read(Path backup, String called, Pattern expected, String... arguments) throws IOException {
+        // The reader's heap has this command's bound, which is small beside a service.
         List<String> command = new ArrayList<>(List.of(Installation.java().toString(), "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.toString()));
+                "-Xmx" + Runtime.getRuntime().maxMemory(), "--enable-native-access=ALL-UNNAMED",
+                "-cp", classPath(), READER, backup.toString()));
         command.addAll(List.of(arguments));
         Process reader = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
