@@ -17,7 +17,8 @@ FROM eclipse-temurin:25.0.3_9-jre-noble
 RUN groupadd --gid 10001 synod \
     && useradd --uid 10001 --gid synod --no-create-home --home-dir /var/lib/synod --shell /usr/sbin/nologin synod \
     && install -d -o synod -g synod /var/lib/synod \
-    && install -d -o synod -g synod -m 700 /etc/synod /etc/synod/cluster /etc/synod/client /etc/synod/http /etc/synod/operator
+    && install -d -o synod -g synod -m 711 /etc/synod \
+    && install -d -o synod -g synod -m 700 /etc/synod/cluster /etc/synod/client /etc/synod/http /etc/synod/operator
 WORKDIR /opt/synod
 # What changes least comes first, so that a new version of the services is a small download.
 COPY --from=build /libraries/ ./

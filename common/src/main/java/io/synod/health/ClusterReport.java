@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,25 +115,33 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
      * Says why a member must keep running until another member is back; null if it may stop. A member may always stop
      * if it does not work, or if the cluster could never spare it. Waiting would not help then. A late answer counts on
      * the safe side: the member itself may still work, and another member may not.
+     *
+     * @param stopping the names of the members that are about to stop, and so cannot be counted on
      */
-    public @Nullable String needOf(NodeId node) {
-        return Stream.of(needOf(node, RoleType.ACCEPTOR, neededToGoOn(), ServiceReport::votes),
-                needOf(node, RoleType.PROPOSER, 1, proposer -> proposer.runs() && proposer.ready()),
-                needOf(node, RoleType.LEARNER, 1,
+    public @Nullable String needOf(NodeId node, Set<String> stopping) {
+        return Stream.of(needOf(node, stopping, RoleType.ACCEPTOR, neededToGoOn(), ServiceReport::votes),
+                needOf(node, stopping, RoleType.PROPOSER, 1, proposer -> proposer.runs() && proposer.ready()),
+                needOf(node, stopping, RoleType.LEARNER, 1,
                         learner -> learner.runs() && learner.whyStopped().isEmpty() && !isBehind(learner)))
                 .filter(need -> !need.isEmpty()).findFirst().orElse(null);
     }
 
-    private String needOf(NodeId node, RoleType role, int needed, Predicate<ServiceReport> works) {
+    private String needOf(NodeId node, Set<String> stopping, RoleType role, int needed,
+            Predicate<ServiceReport> works) {
         Map<Boolean, List<ServiceReport>> byIsNode = with(role).stream()
                 .collect(Collectors.partitioningBy(one -> one.type() == node.type() && one.id() == node.id()));
+        List<ServiceReport> itself = byIsNode.getOrDefault(true, List.of());
         List<ServiceReport> others = byIsNode.getOrDefault(false, List.of());
-        if (byIsNode.getOrDefault(true, List.of()).stream().noneMatch(works.or(ServiceReport::late))
-                || others.size() < needed || others.stream().filter(works).count() >= needed) {
+        List<String> lacking = others.stream()
+                .filter(other -> !works.test(other) || other.mayHang() || stopping.contains(other.name()))
+                .map(other -> other.name() + (stopping.contains(other.name()) ? " (about to stop)" : "")).toList();
+        if (itself.stream().noneMatch(works.or(ServiceReport::late)) || others.size() < needed
+                || others.size() - lacking.size() >= needed) {
             return "";
         }
+        // The image's before-stop looks for the words "may hang".
         return "too few " + role.name().toLowerCase(Locale.ROOT) + "s would work, because the cluster lacks "
-                + others.stream().filter(works.negate()).map(ServiceReport::name).collect(Collectors.joining(", "));
+                + String.join(", ", lacking) + (itself.getFirst().mayHang() ? "; " + node + " itself may hang" : "");
     }
 
     /**

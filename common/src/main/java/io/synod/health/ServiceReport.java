@@ -44,6 +44,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /** An acceptor on a busy host misses a few beacons, but not those of this whole time. */
     private static final long SILENT_MILLIS_MAX = 2_000;
+    /** A service's liveness fails when its loop has stood still for this long. */
+    private static final long STUCK_MILLIS = 5_000;
     private static final String HALTED =
             "has halted (after an interrupted recover or restore, run that command again)";
     private static final String ACCEPTOR = "/roles/acceptor/";
@@ -112,6 +114,11 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     private boolean isHalted() {
         return view.text("/loop/state").equals("stopped");
+    }
+
+    /** Returns whether the service is late, or answers with an old view because its loop does not come round. */
+    boolean mayHang() {
+        return late || (!ready && view.number("/viewAgeMillis", 0) >= STUCK_MILLIS);
     }
 
     /** Returns why the event loop failed; empty if it did not. */

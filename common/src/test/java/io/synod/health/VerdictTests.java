@@ -324,7 +324,7 @@ class VerdictTests {
         silent("proposer-1");
         set("learner-0", "delivered", 1);
         assertThat(needed()).containsExactly("acceptor-1", "acceptor-2", "learner-1", "proposer-0");
-        assertThat(report().needOf(NodeId.parse("acceptor-2"))).endsWith("lacks acceptor-0");
+        assertThat(report().needOf(NodeId.parse("acceptor-2"), Set.of())).endsWith("lacks acceptor-0");
         silent("acceptor-1");
         assertThat(needed()).containsExactly("acceptor-2", "learner-1", "proposer-0");
         views.remove("proposer-1");
@@ -332,7 +332,28 @@ class VerdictTests {
     }
 
     private List<String> needed() {
-        return views.keySet().stream().filter(name -> report().needOf(NodeId.parse(name)) != null).toList();
+        return views.keySet().stream().filter(name -> report().needOf(NodeId.parse(name), Set.of()) != null)
+                .toList();
+    }
+
+    @Test
+    void aMemberDoesNotCountOnAnotherThatIsAboutToStop() {
+        NodeId node = NodeId.parse("acceptor-2");
+        assertThat(report().needOf(node, Set.of("acceptor-2", "learner-0"))).isNull();
+        assertThat(report().needOf(node, Set.of("acceptor-1", "acceptor-2")))
+                .endsWith("lacks acceptor-1 (about to stop)");
+    }
+
+    @Test
+    void aMemberWhoseLoopIsStuckIsNotCountedOnAlthoughItsLastViewVotes() {
+        ClusterReport well = report();
+        ClusterReport stuck = new ClusterReport(well.services().stream().map(one -> !one.name().equals("acceptor-0")
+                ? one
+                : new ServiceReport(one.name(), one.type(), one.id(), one.presence(), null, false,
+                        pointer -> pointer.equals("/viewAgeMillis") ? "5000" : one.view().text(pointer)))
+                .toList(), well.quorums());
+        assertThat(stuck.needOf(NodeId.parse("acceptor-1"), Set.of())).endsWith("lacks acceptor-0");
+        assertThat(stuck.needOf(NodeId.parse("acceptor-0"), Set.of("acceptor-1"))).endsWith("itself may hang");
     }
 
     @Test

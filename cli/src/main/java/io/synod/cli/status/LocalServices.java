@@ -106,6 +106,16 @@ public final class LocalServices {
         return survey(List.of(here(port))).getFirst().view();
     }
 
+    /** Returns whether a service has announced that it stops, or answers no more. */
+    boolean isStopping(PeerAddress service) {
+        try {
+            return new JsonCalls("the service", service, calls).get("/actuator/info", wait).body().path("stopping")
+                    .asBoolean(false);
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
     /** Returns whether the service at a port says that it is ready. */
     boolean isReady(int port) {
         JsonCalls.Answer answer = get(port, READINESS);

@@ -1,10 +1,15 @@
 package io.synod.cli.status;
 
+import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.ConfigurationException;
+import io.synod.udp.address.MissingPods;
+import io.synod.udp.address.PeerAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +22,7 @@ final class RemoteCluster {
     private final LocalServices http;
     private final List<String> remarks = new ArrayList<>();
     private ClusterFile file;
+    private List<NodeResponse> members = List.of();
 
     RemoteCluster(ClusterFile file, LocalServices http) {
         this.file = file;
@@ -29,12 +35,27 @@ final class RemoteCluster {
         remarks.clear();
         Stream.ofNullable(roster.whyUnreached()).forEach(remarks::add);
         Stream.ofNullable(whyUnheard(roster)).forEach(remarks::add);
+        members = roster.members();
+        remarks.addAll(adviceOnPods());
         ClusterState state = ClusterState.read(roster, http);
         // A file that names former members is kept, so that the next look also finds those that still run.
         if (state.former().isEmpty()) {
             file = roster.file();
         }
         return state;
+    }
+
+    /** Asks the members that answered the last survey, and returns the names of those that are about to stop. */
+    Set<String> stopping() {
+        return members.stream().filter(member -> member.hasView() && http.isStopping(member.http()))
+                .map(member -> member.node().toString()).collect(Collectors.toSet());
+    }
+
+    /** Says how to bring back the pods that the last survey could not reach; nothing outside Kubernetes. */
+    List<String> adviceOnPods() {
+        List<PeerAddress> all = members.stream().map(NodeResponse::udp).toList();
+        return members.stream().filter(member -> member.isSilent() && !member.answer().isLate())
+                .flatMap(member -> Stream.ofNullable(MissingPods.advice(member.udp(), all))).distinct().toList();
     }
 
     /** A survey needs no keys, so the file may name keys that this machine does not have. */
@@ -47,7 +68,7 @@ final class RemoteCluster {
         }
     }
 
-    /** Returns a sentence for each fault that the last survey found in the cluster file. */
+    /** Returns a sentence for each fault that the last survey found in the cluster file or among the pods. */
     List<String> remarks() {
         return remarks;
     }

@@ -20,6 +20,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -117,13 +118,7 @@ public final class StatusCommand implements Callable<Integer> {
     private Supplier<ClusterState> look() {
         Path elsewhere = file;
         if (elsewhere != null) {
-            if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
-                throw new CommandFailure(ExitStatus.USAGE,
-                        "--data and --cluster both select a cluster; give only one of them");
-            }
-            ClusterFile cluster = ClusterOption.readRemote(elsewhere);
-            RemoteCluster remote =
-                    new RemoteCluster(cluster, new LocalServices(cluster.calls(tokenFile), ANSWER_MAX));
+            RemoteCluster remote = remote(elsewhere);
             remarks = remote.remarks();
             return remote::look;
         }
@@ -137,6 +132,15 @@ public final class StatusCommand implements Callable<Integer> {
         };
     }
 
+    private RemoteCluster remote(Path elsewhere) {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "--data and --cluster both select a cluster; give only one of them");
+        }
+        ClusterFile cluster = ClusterOption.readRemote(elsewhere);
+        return new RemoteCluster(cluster, new LocalServices(cluster.calls(tokenFile), ANSWER_MAX));
+    }
+
     private ExitStatus tellWhetherSpared(String name) {
         if (ready || watch != null || format != OutputFormat.TEXT) {
             throw new CommandFailure(ExitStatus.USAGE, "--ok-to-stop goes with none of --ready, --watch and --format");
@@ -147,13 +151,17 @@ public final class StatusCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.USAGE, "--ok-to-stop: " + e.getMessage(), e);
         }
-        ClusterReport report = look().get().report();
+        RemoteCluster remote = file == null ? null : remote(file);
+        ClusterReport report = (remote == null ? look().get() : remote.look()).report();
         if (!report.anyRuns()) {
             throw new CommandFailure(ExitStatus.UNREACHABLE, "no member of the cluster answers");
         }
-        String need = report.needOf(node);
+        String need = report.needOf(node, remote == null ? Set.of() : remote.stopping());
         PrintWriter out = spec.commandLine().getOut();
         out.println(need == null ? node + " may stop" : node + " must not stop yet: " + need);
+        if (need != null && remote != null) {
+            remote.adviceOnPods().forEach(out::println);
+        }
         out.flush();
         return need == null ? ExitStatus.OK : ExitStatus.REFUSED;
     }

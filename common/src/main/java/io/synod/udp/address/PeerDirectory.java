@@ -9,8 +9,10 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
@@ -54,6 +56,8 @@ public final class PeerDirectory implements AutoCloseable {
         private final boolean literal;
         private volatile @Nullable InetSocketAddress address;
         private volatile @Nullable String problem;
+        /** Counts the lookups that have failed in a row. Only the directory's thread uses this field. */
+        private long failures;
 
         Entry(NodeId node, PeerAddress configured) {
             this.node = node;
@@ -79,11 +83,17 @@ public final class PeerDirectory implements AutoCloseable {
      */
     public static final long SILENCE_NANOS = 3_000_000_000L;
 
+    /** A pod that is only replaced usually has its name again before so many lookups have failed. */
+    private static final int FAILURES_BEFORE_ADVICE = 20;
+    private static final int FAILURES_PER_ADVICE = 600;
+
     private final Map<NodeId, PeerAddress> own;
     private final Map<NodeId, Entry> entries = new ConcurrentHashMap<>();
     private final NameResolver resolver;
     private final BiConsumer<Peer, @Nullable InetSocketAddress> onMove;
     private volatile Silence silence = peer -> Long.MAX_VALUE;
+    /** The nodes of the membership that was used last. */
+    private volatile Set<NodeId> memberNodes = Set.of();
     private @Nullable PeriodicTask thread;
     private boolean started;
     /** Counts the rounds of lookups. Only the directory's thread uses this field. */
@@ -111,9 +121,14 @@ public final class PeerDirectory implements AutoCloseable {
      */
     public void use(Membership members) {
         ClusterLayout layout = members.layout();
+        Set<NodeId> nodes = new HashSet<>();
+        members.acceptors().forEach(member -> nodes.add(layout.acceptor(member.id())));
+        members.proposers().forEach(member -> nodes.add(layout.proposer(member.id())));
+        members.learners().forEach(member -> nodes.add(layout.learner(member.id())));
         use(members.acceptors(), layout::acceptor);
         use(members.proposers(), layout::proposer);
         use(members.learners(), layout::learner);
+        memberNodes = nodes;
     }
 
     private void use(List<Member> members, IntFunction<NodeId> nodeOf) {
@@ -185,6 +200,7 @@ public final class PeerDirectory implements AutoCloseable {
             InetSocketAddress found = entry.configured.resolve(resolver);
             entry.address = found;
             entry.problem = null;
+            entry.failures = 0;
             if (!found.equals(before)) {
                 onMove.accept(describe(entry), before);
             }
@@ -196,6 +212,18 @@ public final class PeerDirectory implements AutoCloseable {
             if (isNew && before == null) {
                 onMove.accept(describe(entry), null);
             }
+            if (++entry.failures % FAILURES_PER_ADVICE == FAILURES_BEFORE_ADVICE) {
+                advise(entry);
+            }
+        }
+    }
+
+    private void advise(Entry entry) {
+        String advice = MissingPods.advice(entry.configured, entries.values().stream()
+                .filter(one -> memberNodes.contains(one.node)).map(one -> one.configured).toList());
+        if (advice != null) {
+            System.getLogger(PeerDirectory.class.getName()).log(System.Logger.Level.WARNING,
+                    "The member " + entry.node + " has no pod at " + entry.configured.host() + ". " + advice);
         }
     }
 

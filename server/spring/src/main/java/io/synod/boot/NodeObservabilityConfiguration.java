@@ -14,6 +14,8 @@ import io.synod.node.status.DatagramAccess;
 import io.synod.node.status.StoreProbe;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.udp.address.PeerAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.jackson.EndpointJsonMapper;
 import org.springframework.boot.actuate.info.InfoContributor;
@@ -96,5 +98,19 @@ class NodeObservabilityConfiguration {
     @Bean
     NodeReport nodeReport(ServerNode node, ClientServices clientServices) {
         return new NodeReport(node, () -> clientServices.get().stream().map(PeerAddress::toString).toList());
+    }
+
+    /**
+     * {@code stopping} in {@code /actuator/info} of a pod: whether the image's {@code before-stop} has announced a
+     * stop. {@code synod status --ok-to-stop} does not count on such a member.
+     */
+    @Bean
+    InfoContributor stoppingInfoContributor() {
+        String file = System.getProperty("synod.stopping-file");
+        return info -> {
+            if (file != null) {
+                info.withDetail("stopping", Files.exists(Path.of(file)));
+            }
+        };
     }
 }
