@@ -70,6 +70,8 @@ final class KubernetesLoad implements AutoCloseable {
                     - name: load
                       image: %1$s
                       command: [bash, /synod/load]
+                      # On a busy node, a pod without a request hardly runs.
+                      resources: {requests: {cpu: 150m}}
                       env:
                         - {name: API, value: synod-api.%2$s}
                         - {name: POD, value: synod-1.synod.%2$s.svc.cluster.local}

@@ -26,7 +26,7 @@ class KubernetesPodsIT {
             """;
 
     @Test
-    void theLastReleaseIsUpgradedWithoutAFailedRequest() {
+    void afterAnUpgradeOnlyAPodThatLivesAndProtectsTheQuorumWaits() {
         Path chart = LastRelease.require(getClass()).root().resolve("deploy/helm/synod");
         try (Kubernetes cluster = new Kubernetes(getClass(), "upgrade"); KubernetesLoad load = new KubernetesLoad()) {
             cluster.run("helm install synod " + chart + " --set-string image.registry=" + Kubernetes.REGISTRY);
@@ -44,15 +44,6 @@ class KubernetesPodsIT {
             requireWhole(cluster, load);
             assertThat(cluster.run(SYNOD + "status || true")).doesNotContain("synod upgrade");
             assertThat(load.failures()).isEmpty();
-        }
-    }
-
-    @Test
-    void onlyAPodThatLivesAndProtectsTheQuorumWaits() {
-        try (Kubernetes cluster = new Kubernetes(getClass(), "stops"); KubernetesLoad load = new KubernetesLoad()) {
-            cluster.helm("");
-            cluster.run(ROLLED_OUT);
-            load.start(cluster);
 
             deleteTwoTogether(cluster, load);
             hangBeforeTheDeletion(cluster, load);
