@@ -120,7 +120,8 @@ class ProxyIT {
             assertThat(log.stream("java").read().values()).containsExactly("one", "two");
             try (var follower = log.stream("java").followAll(); var consumer = log.consumer("java").streams("java")) {
                 assertThat(follower.iterator().next().value()).isEqualTo("one");
-                consumer.forEach(_ -> consumer.close());
+                Runnable stop = consumer::close;
+                consumer.forEach(_ -> stop.run());
                 assertThat(consumer.position()).isNotNull();
             }
             assertThat(cluster.synod().run("streams", "--url", url(proxy, "")).err()).contains("404", "wrong path");
