@@ -3,6 +3,8 @@ package io.synod.cli.log;
 import io.synod.protocol.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -10,6 +12,8 @@ import java.util.regex.Pattern;
  * {@code \r}, {@code \x1b}. Tabs and all other bytes stay, also those that are no UTF-8.
  */
 public final class ControlCharacters {
+
+    static final int PIECE_BYTES = 32 << 10;
 
     private static final int DELETE = 0x7F;
     private static final int FIRST_CONTINUATION = 0x80;
@@ -51,6 +55,25 @@ public final class ControlCharacters {
     /** Returns the text of a JSON object with those visible that JSON itself need not escape; it means the same. */
     public static String escapeJson(String json) {
         return AFTER_SPACE.matcher(json).replaceAll(found -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
+    }
+
+    /** Cuts a value into slices of about {@link #PIECE_BYTES}, never within a character of UTF-8. */
+    static List<Bytes> pieces(Bytes value) {
+        if (value.length() <= PIECE_BYTES) {
+            return List.of(value);
+        }
+        List<Bytes> pieces = new ArrayList<>();
+        int from = 0;
+        while (from < value.length()) {
+            int end = Math.min(from + PIECE_BYTES, value.length());
+            int endMax = Math.min(end + 3, value.length());
+            while (end < endMax && isContinuation(value.at(end) & 0xFF)) {
+                end++;
+            }
+            pieces.add(value.slice(from, end - from));
+            from = end;
+        }
+        return pieces;
     }
 
     private static boolean isContinuation(int b) {

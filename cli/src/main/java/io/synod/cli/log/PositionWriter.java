@@ -3,13 +3,10 @@ package io.synod.cli.log;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.Labels;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Base64;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,7 +29,11 @@ final class PositionWriter {
      *
      * @param index below 0 if it is not known
      */
-    synchronized void write(long instance, int index, Bytes value) throws IOException {
+    void write(long instance, int index, Bytes value) throws IOException {
+        write(instance, index, Bytes.EMPTY, value);
+    }
+
+    private synchronized void write(long instance, int index, Bytes columns, Bytes value) throws IOException {
         if (used + PLACE_BYTES_MAX > buffer.length) {
             flush();
         }
@@ -40,7 +41,11 @@ final class PositionWriter {
         buffer[used++] = ':';
         ascii(index < 0 ? "-" : Integer.toString(index));
         buffer[used++] = '\t';
-        writeLine(ControlCharacters.escape(value));
+        append(ControlCharacters.escape(columns));
+        for (Bytes piece : ControlCharacters.pieces(value)) {
+            append(ControlCharacters.escape(piece));
+        }
+        buffer[used++] = '\n';
     }
 
     /** Writes a line with the object that {@code GET /api/values} has for the value. */
@@ -48,11 +53,7 @@ final class PositionWriter {
             boolean isErased) throws IOException {
         ObjectNode json = JsonNodeFactory.instance.objectNode()
                 .put("instance", instance).put("index", index).put("session", session.toString()).put("number", number);
-        try {
-            json.put("value", StandardCharsets.UTF_8.newDecoder().decode(value.buffer()).toString());
-        } catch (CharacterCodingException _) {
-            json.put("value", Base64.getEncoder().encodeToString(value.toByteArray())).put("encoding", "base64");
-        }
+        JsonLines.putValue(json, value);
         if (millis != 0) {
             json.put("time", Instant.ofEpochMilli(millis).toString());
         }
@@ -65,23 +66,36 @@ final class PositionWriter {
         if (isErased) {
             json.put("erased", true);
         }
-        writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
+        synchronized (this) {
+            if (value.length() > ControlCharacters.PIECE_BYTES) {
+                flush();
+                JsonLines.write(json, out);
+            } else {
+                writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
+            }
+        }
     }
 
     /** Writes a line with five columns. The headers are a JSON object, so that none of them has a tab. */
     void writeLong(long instance, int index, Bytes value, long millis, Labels labels) throws IOException {
         ObjectNode headers = JsonNodeFactory.instance.objectNode();
         labels.headers().forEach(headers::put);
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        line.writeBytes(((millis == 0 ? "-" : Instant.ofEpochMilli(millis).toString()) + "\t"
+        String columns = (millis == 0 ? "-" : Instant.ofEpochMilli(millis).toString()) + "\t"
                 + (labels.streams().isEmpty() ? "-" : String.join(",", labels.streams())) + "\t"
-                + (headers.isEmpty() ? "-" : headers.toString()) + "\t").getBytes(StandardCharsets.UTF_8));
-        line.writeBytes(value.toByteArray());
-        write(instance, index, Bytes.wrap(line.toByteArray()));
+                + (headers.isEmpty() ? "-" : headers.toString()) + "\t";
+        write(instance, index, Bytes.ofUtf8(columns), value);
     }
 
     /** Writes bytes and a line feed. */
     synchronized void writeLine(Bytes value) throws IOException {
+        for (Bytes piece : ControlCharacters.pieces(value)) {
+            append(piece);
+        }
+        buffer[used++] = '\n';
+    }
+
+    /** Leaves room for a line feed. */
+    private void append(Bytes value) throws IOException {
         if (used + value.length() + 1 > buffer.length) {
             flush();
         }
@@ -91,7 +105,6 @@ final class PositionWriter {
             value.copyTo(buffer, used);
             used += value.length();
         }
-        buffer[used++] = '\n';
     }
 
     private void ascii(String text) {

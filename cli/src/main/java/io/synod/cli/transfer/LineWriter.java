@@ -1,6 +1,6 @@
 package io.synod.cli.transfer;
 
-import io.synod.cli.log.ControlCharacters;
+import io.synod.cli.log.JsonLines;
 import io.synod.internal.read.LogFeed;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
@@ -11,11 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +35,6 @@ final class LineWriter implements LogFeed.Consumer {
 
     private final OutputStream out;
     private final Listener listener;
-    private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
     private Origin origin = new Origin(new SessionId(0, 0), 0);
     private long millis;
     /**
@@ -123,11 +118,7 @@ final class LineWriter implements LogFeed.Consumer {
         if (!headers.isEmpty()) {
             headers.forEach(line.putObject("headers")::put);
         }
-        try {
-            return line.put("value", utf8.decode(value.buffer()).toString());
-        } catch (CharacterCodingException _) {
-            return line.put("value", Base64.getEncoder().encodeToString(value.toByteArray())).put("encoding", "base64");
-        }
+        return JsonLines.putValue(line, value);
     }
 
     private void writeHeld() {
@@ -135,7 +126,7 @@ final class LineWriter implements LogFeed.Consumer {
             return;
         }
         try {
-            out.write((ControlCharacters.escapeJson(held.toString()) + "\n").getBytes(StandardCharsets.UTF_8));
+            JsonLines.write(held, out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
