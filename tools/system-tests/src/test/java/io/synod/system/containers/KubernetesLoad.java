@@ -44,6 +44,8 @@ final class KubernetesLoad implements AutoCloseable {
             """;
 
     private final Kubernetes own = new Kubernetes(KubernetesIT.class, "shop");
+    /** On a busy node, the command says that it waits before it has submitted anything. */
+    private long noticesOfTheStart;
 
     /** Starts the application, with the files that the README tells applications to copy. */
     void start(Kubernetes cluster) {
@@ -88,6 +90,8 @@ final class KubernetesLoad implements AutoCloseable {
                 cluster.namespace(),
                 cluster.run("kubectl get service synod-api -o jsonpath='{.spec.ports[0].port}'").strip()));
         own.await("kubectl exec load -- test -s /tmp/udp -a -s /tmp/http");
+        noticesOfTheStart =
+                failures().lines().takeWhile(line -> line.startsWith("synod: waiting for the cluster")).count();
     }
 
     /** Returns the application's namespace. With a secret {@code certificate} there, the application uses TLS. */
@@ -117,7 +121,7 @@ final class KubernetesLoad implements AutoCloseable {
 
     /** Returns what the doors have said about requests that failed. */
     String failures() {
-        return own.run("kubectl exec load -- cat /tmp/failed");
+        return own.run("kubectl exec load -- tail -n +" + (noticesOfTheStart + 1) + " /tmp/failed");
     }
 
     /** Returns the values of the log as the application reads them, and requires that none is there twice. */

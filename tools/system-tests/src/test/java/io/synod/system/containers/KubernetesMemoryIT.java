@@ -51,7 +51,7 @@ class KubernetesMemoryIT {
             for (String command : List.of("tail", "tail --format long", "tail --format json", "tail -r", "export")) {
                 inPod(cluster, "(($(synod " + command + " -s large | wc -c) > 48000000))");
             }
-            inPod(cluster, "synod export -s large /tmp/large; synod import /tmp/large");
+            inPod(cluster, "printf '{\"value\":\"" + KubernetesLoad.FILLER + "%04000000d\"}\\n' 1 2 3 | synod import");
             load.requireNothingLost();
 
             Set<String> saved = load.acknowledged();

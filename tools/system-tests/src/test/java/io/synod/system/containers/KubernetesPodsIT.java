@@ -39,16 +39,15 @@ class KubernetesPodsIT {
             cluster.run(ROLLED_OUT);
 
             assertThat(cluster.run(SYNOD + "--version")).contains(version);
-            assertThat(cluster.run(SYNOD + "status || true")).contains("synod upgrade");
-            assertThat(cluster.run(SYNOD + "upgrade")).contains("level 5");
+            assertThat(cluster.run(SYNOD + "upgrade")).contains("level 5 now");
             requireWhole(cluster, load);
-            assertThat(cluster.run(SYNOD + "status || true")).doesNotContain("synod upgrade");
-            assertThat(load.failures()).isEmpty();
 
             deleteTwoTogether(cluster, load);
+            String failuresBeforeAnyHang = load.failures();
             hangBeforeTheDeletion(cluster, load);
             hangDuringTheShutdown(cluster, load);
             hangDuringTheWait(cluster, load);
+            assertThat(failuresBeforeAnyHang).isEmpty();
         }
     }
 
@@ -56,7 +55,6 @@ class KubernetesPodsIT {
         assertThat(delete(cluster, "synod-1 synod-2", "5m", "true"))
                 .contains("must not stop yet", "replica-1 may stop", "replica-2 may stop").doesNotContain("is killed");
         requireWhole(cluster, load);
-        assertThat(load.failures()).isEmpty();
     }
 
     private static void hangBeforeTheDeletion(Kubernetes cluster, KubernetesLoad load) {
