@@ -29,6 +29,7 @@ import io.synod.cli.recovery.RecoverCommand;
 import io.synod.cli.recovery.RestoreCommand;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ContainerMemory;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.site.InitCommand;
 import io.synod.cli.status.StatusCommand;
@@ -105,6 +106,7 @@ public final class SynodCommand implements Runnable {
         if (Boolean.getBoolean(TrainingRun.PROPERTY)) {
             TrainingRun.run();
         }
+        ContainerMemory.watch();
         Thread.setDefaultUncaughtExceptionHandler(SynodCommand::reportUncaught);
         System.exit(commandLineFor(args).execute(args));
     }
@@ -118,8 +120,7 @@ public final class SynodCommand implements Runnable {
         }
         try {
             System.err.println("synod: out of memory (" + failure.getMessage() + ") with a heap of "
-                    + (Runtime.getRuntime().maxMemory() >> 20) + " MB. SYNOD_CLI_JAVA_OPTS=-Xmx1g gives more, but do"
-                    + " not use that in a service's container");
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MB. SYNOD_CLI_JAVA_OPTS=-Xmx1g gives it more");
         } finally {
             // A shutdown hook may be this thread, or wait for it.
             Thread.ofPlatform().name("exit").daemon(false).start(() -> System.exit(ExitStatus.FAILED.code()));

@@ -4,6 +4,7 @@ import io.synod.backup.BackupNote;
 import io.synod.backup.FileSum;
 import io.synod.cli.cluster.Installation;
 import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ContainerMemory;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
 import io.synod.protocol.LogId;
@@ -132,10 +133,9 @@ public final class BackupCheck {
 
     /** Runs the learner's program on a backup, and returns the line of its output that has the expected form. */
     private static Matcher read(Path backup, String called, Pattern expected, String... arguments) throws IOException {
-        // The reader's heap has this command's bound, which is small beside a service.
-        List<String> command = new ArrayList<>(List.of(Installation.java().toString(), "-XX:+UseSerialGC",
-                "-Xmx" + Runtime.getRuntime().maxMemory(), "--enable-native-access=ALL-UNNAMED",
-                "-cp", classPath(), READER, backup.toString()));
+        List<String> command = new ArrayList<>(List.of(Installation.java().toString(), "-XX:+UseSerialGC"));
+        command.addAll(ContainerMemory.jvmOptions());
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath(), READER, backup.toString()));
         command.addAll(List.of(arguments));
         Process reader = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

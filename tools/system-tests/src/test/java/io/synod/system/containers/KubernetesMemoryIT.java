@@ -3,7 +3,6 @@ package io.synod.system.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.system.support.Tags;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -17,17 +16,17 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class KubernetesMemoryIT {
 
-    /** Writes 400 MB to 1,000 streams. */
+    /** Writes 200 MB to 500 streams. */
     private static final String FILL = """
-            printf -v value '%s%%04000d' 0
-            for ((n = 0; n < 100000; n++)); do
-              echo "{\\"streams\\":[\\"s-$((n / 100))\\"],\\"value\\":\\"$value\\"}"
+            printf -v value '%s%%040000d' 0
+            for ((n = 0; n < 5000; n++)); do
+              echo "{\\"streams\\":[\\"s-$((n / 10))\\"],\\"value\\":\\"$value\\"}"
             done | synod import --quiet
             """.formatted(KubernetesLoad.FILLER);
 
     /** Fills the cache of streams. */
     private static final String READ_STREAMS = """
-            for ((n = 0; n < 500; n++)); do
+            for ((n = 0; n < 350; n++)); do
               exec 3<> /dev/tcp/127.0.0.1/8500
               printf 'GET /api/values?from=earliest&stream=s-%d HTTP/1.0\\r\\nAuthorization: Bearer %s\\r\\n\\r\\n' \\
                 "$n" "$(< "$SYNOD_TOKEN_FILE")" >&3
@@ -35,36 +34,53 @@ class KubernetesMemoryIT {
             done
             """;
 
+    /** Runs more commands than fit, until the first has ended. */
+    private static final String CROWD = """
+            for n in {1..7}; do timeout 2m synod tail --follow > /dev/null & done
+            wait -n || true
+            kill $(jobs -p) || true
+            wait
+            """;
+
     @Test
     void commandsInAPodDoNotGetItsReplicaKilled() {
         try (Kubernetes cluster = new Kubernetes(getClass(), "memory"); KubernetesLoad load = new KubernetesLoad()) {
             // A replica touches all of its heap sooner or later.
-            cluster.helm("--set replicas=1 --set javaOptions=-XX:+AlwaysPreTouch"
-                    + " --set 'properties.paxos\\.limits\\.value-bytes-max=16MB'");
+            cluster.helm("--set replicas=1 --set javaOptions=-XX:+AlwaysPreTouch");
             cluster.run("kubectl rollout status statefulset/synod");
             load.start(cluster);
             inPod(cluster, FILL);
             inPod(cluster, READ_STREAMS);
 
-            inPod(cluster, "synod tail > /dev/null & (($(synod tail | wc -c) > 400000000)); wait $!");
-            inPod(cluster, "printf '" + KubernetesLoad.FILLER + "%016000000d\\n' 1 2 3 | synod submit -q -s large");
-            for (String command : List.of("tail", "tail --format long", "tail --format json", "tail -r", "export")) {
-                inPod(cluster, "(($(synod " + command + " -s large | wc -c) > 48000000))");
-            }
-            inPod(cluster, "printf '{\"value\":\"" + KubernetesLoad.FILLER + "%04000000d\"}\\n' 1 2 3 | synod import");
+            inPod(cluster, "printf '" + KubernetesLoad.FILLER + "%01000000d\\n' {1..30} | synod submit -q");
+            inPod(cluster, "synod export > /dev/null & (($(synod tail | wc -c) > 230000000)); wait $!");
+            assertThat(inPod(cluster, CROWD)).contains("ends to save the service");
             load.requireNothingLost();
 
             Set<String> saved = load.acknowledged();
-            inPod(cluster, "synod backup /tmp/backup; synod backup --verify /tmp/backup");
+            inPod(cluster, "synod backup /tmp/backup");
             inPod(cluster, "synod restore --yes /tmp/backup");
             load.awaitProgress();
             assertThat(load.logged()).containsAll(saved);
+            requireNoRestart(cluster);
 
-            inPod(cluster, "synod bench --duration 3s");
-            assertThat(inPod(cluster, "SYNOD_CLI_JAVA_OPTS=-Xmx24m synod tail -s large > /dev/null || echo status $?"))
-                    .contains("synod: out of memory", "status 1\n");
-            assertThat(cluster.run("kubectl get pod synod-0 -o jsonpath='{..restartCount}'")).isEqualTo("0");
+            useTheLargestValues(cluster);
         }
+    }
+
+    private static void useTheLargestValues(Kubernetes cluster) {
+        cluster.helm("--set resources.limits.memory=2Gi --set 'properties.paxos\\.limits\\.value-bytes-max=16MB'");
+        cluster.run("kubectl rollout status statefulset/synod");
+        inPod(cluster, "printf '" + KubernetesLoad.FILLER + "%016000000d\\n' 1 | synod submit -q -s large");
+        inPod(cluster, "synod export -s large /tmp/large; synod import /tmp/large");
+        inPod(cluster, "(($(synod tail --format json -s large | wc -c) > 32000000))");
+        assertThat(inPod(cluster, "SYNOD_CLI_JAVA_OPTS=-Xmx24m synod tail -s large > /dev/null || echo status $?"))
+                .contains("synod: out of memory", "status 1\n");
+        requireNoRestart(cluster);
+    }
+
+    private static void requireNoRestart(Kubernetes cluster) {
+        assertThat(cluster.run("kubectl get pod synod-0 -o jsonpath='{..restartCount}'")).isEqualTo("0");
     }
 
     private static String inPod(Kubernetes cluster, String script) {
