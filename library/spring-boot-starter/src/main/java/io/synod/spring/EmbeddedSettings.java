@@ -45,7 +45,7 @@ final class EmbeddedSettings {
             if (bundles == null) {
                 throw new SynodException("synod.embedded.ssl-bundle is set, and the application has no SSL bundles");
             }
-            AtomicReference<SSLContext> newest = new AtomicReference<>();
+            AtomicReference<@Nullable SSLContext> newest = new AtomicReference<>();
             bundles.addBundleUpdateHandler(embedded.sslBundle(), renewed -> newest.set(renewed.createSslContext()));
             newest.compareAndSet(null, bundles.getBundle(embedded.sslBundle()).createSslContext());
             node.renewableTls(() -> Objects.requireNonNull(newest.get()));

@@ -69,7 +69,7 @@ public class HttpConfiguration {
     private static SSLContext tls(String name, @Nullable SslBundles bundles) {
         try {
             if (bundles != null) {
-                AtomicReference<SSLContext> newest = new AtomicReference<>();
+                AtomicReference<@Nullable SSLContext> newest = new AtomicReference<>();
                 bundles.addBundleUpdateHandler(name, renewed -> {
                     newest.set(renewed.createSslContext());
                     log.info("Calls to other services now use the renewed SSL bundle '{}'", name);
