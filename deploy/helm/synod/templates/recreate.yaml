@@ -29,6 +29,14 @@ spec:
     matchLabels:
       {{- include "synod.selector" (list $ .role) | nindent 6 }}
   template:
-    {{- include "synod.podTemplate" (list $ .) | nindent 4 }}
+    metadata:
+      labels:
+        {{- include "synod.roleLabels" (list $ .role) | nindent 8 }}
+    spec:
+      {{- include "synod.podFields" $ | nindent 6 }}
+      containers:
+        - name: {{ .role }}
+          {{- include "synod.containerFields" (list $ .role) | nindent 10 }}
+          {{- include "synod.commandResources" $ | nindent 10 }}
 {{- end }}
 {{- end }}
