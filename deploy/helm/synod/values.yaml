@@ -27,7 +27,7 @@ properties: {}
 # More options for the JVM of every service.
 javaOptions: ""
 
-# For each service. The heap takes 55 % of the limit. Commands that run in the pod need about 150 MB of the rest.
+# For each service. The heap takes half of the limit, and the heap of a command in the pod up to an eighth.
 resources:
   requests: {cpu: 200m, memory: 768Mi}
   limits: {memory: 1Gi}

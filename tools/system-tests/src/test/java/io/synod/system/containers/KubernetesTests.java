@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.synod.system.support.Commands;
@@ -40,11 +41,15 @@ class KubernetesTests {
     private static final String TEMPLATE = "helm template orders deploy/helm/synod -n shop --kube-version 1.32.0 ";
     private static final String EVERYTHING = "--set tls.secretName=t,backup.claimName=b,storage.className=c,"
             + "monitoring.podMonitor=true,monitoring.alertRules=true,monitoring.dashboards=true,monitoring.labels.a=b,"
-            + "antiAffinity=required,nodeSelector.a=b,tolerations[0].key=a,image.pullSecrets[0]=p,javaOptions=-Da=b";
+            + "antiAffinity=required,nodeSelector.a=b,tolerations[0].key=a,image.pullSecrets[0]=p,javaOptions=-Da=b,"
+            + "priorityClassName=high,podAnnotations.a=1,topologySpreadConstraints[0].maxSkew=1,"
+            + "topologySpreadConstraints[0].topologyKey=z,topologySpreadConstraints[0].whenUnsatisfiable=DoNotSchedule,"
+            + "ingress.enabled=true,ingress.host=log.example,ingress.className=c,ingress.tlsSecretName=outer,"
+            + "ingress.controllerNamespace=7,ingress.annotations.a=1,terminationGracePeriodSeconds=2000000";
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of("Service", Service.class,
             "ConfigMap", ConfigMap.class, "ServiceAccount", ServiceAccount.class, "StatefulSet", StatefulSet.class,
             "Deployment", Deployment.class, "PodDisruptionBudget", PodDisruptionBudget.class,
-            "NetworkPolicy", NetworkPolicy.class);
+            "NetworkPolicy", NetworkPolicy.class, "Ingress", Ingress.class);
 
     /** Knows no field but those of the model, which by itself keeps what it does not know. */
     private static final YAMLMapper STRICT = YAMLMapper.builder()
@@ -166,6 +171,94 @@ class KubernetesTests {
                 .map(JsonNode::toString)
                 .contains("{\"name\":\"PAXOS_LEARNER_RETENTION_INSTANCES\",\"value\":\"20000000\"}",
                         "{\"name\":\"PAXOS_LEARNER_CANTRIM\",\"value\":\"false\"}");
+    }
+
+    @Test
+    void theChartIsADependencyUnderANameOfItsOwn() throws IOException {
+        Files.writeString(directory.resolve("Chart.yaml"), """
+                {apiVersion: v2, name: shop, version: 1.0.0,
+                 dependencies: [{name: synod, version: ">=0.0.0-0", condition: synod.enabled}]}""");
+
+        Map<String, JsonNode> objects = objects("""
+                mkdir %1$s/charts && cp -RL deploy/helm/synod %1$s/charts && helm template parent %1$s \
+                  --kube-version 1.32.0 --set global.a=b,synod.enabled=true,synod.fullnameOverride=log"""
+                .formatted(directory));
+
+        assertThat(objects).containsKeys("StatefulSet/log", "Service/log-api");
+        assertThat(objects.toString()).doesNotContain("parent");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"52, false, true", "53, false, false", "43, true, true", "53, true, false"})
+    void aNameIsShortenedOnlyIfItDoesNotFit(int length, boolean separateRoles, boolean kept) throws IOException {
+        String release = "r".repeat(length);
+
+        Map<String, JsonNode> objects =
+                objects(TEMPLATE.replace("orders", release) + EVERYTHING + ",separateRoles=" + separateRoles);
+
+        Map.of("StatefulSet/", 52, "CronJob/", 52, "Service/", 63, "Job/", 63).forEach((kind, max) -> assertThat(
+                objects.keySet()).noneMatch(name -> name.startsWith(kind) && name.length() > kind.length() + max));
+        assertThat(objects.containsKey("StatefulSet/" + release + (separateRoles ? "-acceptor" : ""))).isEqualTo(kept);
+    }
+
+    @Test
+    void aNamespaceAndATagOfDigitsAreTexts() throws IOException {
+        Path values = Files.writeString(directory.resolve("values.yaml"), "image: {tag: 20261230}");
+
+        JsonNode all = STRICT.valueToTree(objects(TEMPLATE + EVERYTHING + " -n 2026 -f " + values));
+
+        assertThat(all.findValues("namespace")).map(JsonNode::textValue).containsOnly("2026");
+        assertThat(all.findValuesAsText("image")).containsOnly("synod-replica:20261230");
+    }
+
+    @Test
+    void thePlatformMayAssignTheIds() throws IOException {
+        assertThat(objects(TEMPLATE + EVERYTHING + ",podSecurityContext.runAsUser=null,"
+                + "podSecurityContext.runAsGroup=null,podSecurityContext.fsGroup=null").toString())
+                .contains("runAsNonRoot").doesNotContain("runAsUser", "runAsGroup", "\"fsGroup\"");
+    }
+
+    /** An upgrade from version 0.4.0 with --reuse-values has none of these values. */
+    @Test
+    void aValueThatAnEarlierReleaseLacksHasItsDefault() throws IOException {
+        assertThat(objects(TEMPLATE + "--set podSecurityContext=null,podAnnotations=null,priorityClassName=null,"
+                + "ingress=null,topologySpreadConstraints=null,terminationGracePeriodSeconds=null,"
+                + "fullnameOverride=null")).isEqualTo(objects(TEMPLATE));
+    }
+
+    @Test
+    void aPodTakesTheUsualFieldsAndEachRoleIsSpreadByItself() throws IOException {
+        Map<String, JsonNode> objects = objects(TEMPLATE + EVERYTHING + ",separateRoles=true");
+
+        for (String role : List.of("acceptor", "learner")) {
+            JsonNode spec = at(objects, "StatefulSet/orders-" + role, "/spec");
+            assertThat(spec.at("/template/metadata/annotations/a").textValue()).isEqualTo("1");
+            assertThat(spec.at("/template/spec/priorityClassName").textValue()).isEqualTo("high");
+            assertThat(spec.at("/template/spec/terminationGracePeriodSeconds")).hasToString("2000000");
+            assertThat(spec.at("/template/spec/topologySpreadConstraints/0/labelSelector"))
+                    .isEqualTo(spec.path("selector"));
+        }
+    }
+
+    @Test
+    void theIngressPassesOnlyTheApplicationsPathsOn() throws IOException {
+        Map<String, JsonNode> objects = objects(TEMPLATE + EVERYTHING);
+
+        assertThat(at(objects, "Ingress/orders-api", "").findValuesAsText("path")).containsExactly("/api", "/ws");
+        assertThat(at(objects, "Ingress/orders-api", "/spec/tls/0/hosts/0").asText()).isEqualTo("log.example");
+        assertThat(at(objects, "NetworkPolicy/orders-ingress", "").findValue("kubernetes.io/metadata.name").textValue())
+                .isEqualTo("7");
+        assertThat(objects(TEMPLATE)).doesNotContainKeys("Ingress/orders-api", "NetworkPolicy/orders-ingress");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ingress.enabled=true, needs ingress.host", "enabled=false, condition: synod.enabled",
+            "'ingress.enabled=true,ingress.host=a', needs ingress.controllerNamespace"})
+    void aValueThatCannotWorkAloneSaysWhatItNeeds(String values, String need) {
+        Commands.Ended helm = shell(TEMPLATE + "--set " + values);
+
+        assertThat(helm.exit()).isNotZero();
+        assertThat(helm.output()).contains(need);
     }
 
     @ParameterizedTest
