@@ -16,7 +16,7 @@ image:
   # Where the images synod-replica, synod-acceptor and so on are, such as registry.example/team. If this is empty, the
   # nodes must have the images already.
   registry: ""
-  # By default the chart's version.
+  # By default the chart's version. Quote a tag such as 1.0 or 007, which YAML would read as another number.
   tag: ""
   pullPolicy: IfNotPresent
   # The names of secrets for that registry.
@@ -27,7 +27,7 @@ properties: {}
 # More options for the JVM of every service.
 javaOptions: ""
 
-# For each service. The heap takes half of the limit, and the heap of a command in the pod up to an eighth.
+# For each service. The heap takes half of the limit, and the heap of a command in the pod up to a quarter.
 resources:
   requests: {cpu: 200m, memory: 768Mi}
   limits: {memory: 1Gi}

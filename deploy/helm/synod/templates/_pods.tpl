@@ -18,9 +18,11 @@ priorityClassName: {{ quote . }}
 {{- end }}
 {{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
 {{- /* With --reuse-values, a release of version 0.4.0 lacks every value that has been added since. */}}
-{{- $ids := dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001 }}
-{{- range $name, $value := ternary .Values.podSecurityContext $ids (hasKey .Values "podSecurityContext") }}
-{{- if not (kindIs "invalid" $value) }}{{ $_ := set $context $name $value }}{{ end }}
+{{- if not (and (hasKey .Values "fullnameOverride") (hasKey .Values "priorityClassName")) }}
+{{- $context = merge $context (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) }}
+{{- end }}
+{{- range $name, $value := .Values.podSecurityContext }}
+{{- if kindIs "invalid" $value }}{{ $_ := unset $context $name }}{{ else }}{{ $_ := set $context $name $value }}{{ end }}
 {{- end }}
 securityContext:
   {{- toYaml $context | nindent 2 }}

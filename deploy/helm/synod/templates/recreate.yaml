@@ -12,6 +12,9 @@ too, and then creates the StatefulSet anew. The claims stay, unless someone has 
   (ne (dig "metadata" "annotations" "synod/checksum" "" $set) (include "synod.checksum" (list $ .)))
   (ne (dig "spec" "persistentVolumeClaimRetentionPolicy" "whenDeleted" "" $set) "Delete")
   (not (and (eq $.Values.updateStrategy "OnDelete") (has .role (list "replica" "acceptor")))) }}
+{{- if lt (int .count) (int $set.spec.replicas) }}
+{{- fail (printf "no pod of %s is ready, and these values would leave %d of its %d pods, which may be members. To keep the release's values, add --reset-then-reuse-values. Change the number of pods in an upgrade of its own" .name (int .count) (int $set.spec.replicas)) }}
+{{- end }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet

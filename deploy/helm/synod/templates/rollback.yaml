@@ -14,6 +14,7 @@ metadata:
     helm.sh/hook-output-log-policy: hook-failed
 spec:
   backoffLimit: 0
+  activeDeadlineSeconds: 280
   ttlSecondsAfterFinished: 3600
   template:
     metadata:

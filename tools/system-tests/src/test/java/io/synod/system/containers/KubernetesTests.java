@@ -224,6 +224,7 @@ class KubernetesTests {
         assertThat(objects(TEMPLATE + "--set podSecurityContext=null,podAnnotations=null,priorityClassName=null,"
                 + "ingress=null,topologySpreadConstraints=null,terminationGracePeriodSeconds=null,"
                 + "fullnameOverride=null")).isEqualTo(objects(TEMPLATE));
+        assertThat(objects(TEMPLATE + "--set podSecurityContext=null").toString()).doesNotContain("runAsUser");
     }
 
     @Test
