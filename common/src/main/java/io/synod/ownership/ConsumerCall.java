@@ -1,6 +1,5 @@
 package io.synod.ownership;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.session.ConsumerState;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
@@ -42,12 +41,12 @@ public interface ConsumerCall {
         }
 
         /** The text continues the sentence "The consumer ...". */
-        Step refusal(ProblemType type, String text) {
+        Step refusal(Refusal type, String text) {
             return new Refuse(type, "the consumer '" + state.name() + "' " + text);
         }
 
         Step noRoom() {
-            return new Refuse(ProblemType.TOO_MANY_CONSUMERS, "the log has " + consumerCount
+            return new Refuse(Refusal.TOO_MANY_CONSUMERS, "the log has " + consumerCount
                     + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
                     + "; 'synod consumers delete' makes room");
         }
@@ -63,7 +62,7 @@ public interface ConsumerCall {
     record Done() implements Step {}
 
     /** Refuses the call. */
-    record Refuse(ProblemType type, String detail) implements Step {}
+    record Refuse(Refusal type, String detail) implements Step {}
 
     /** @param hasWritten whether an append of this call has succeeded. Its command may have been void */
     Step next(Seen seen, boolean hasWritten);

@@ -1,6 +1,5 @@
 package io.synod.ownership;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.session.ConsumerState;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerCommand;
@@ -44,7 +43,7 @@ public final class OperatorCalls {
                 return missing(seen);
             }
             if (isElsewhere(state, value)) {
-                return seen.refusal(ProblemType.CONFLICT, "is not stuck at " + value + ", and has not parked it");
+                return seen.refusal(Refusal.CONFLICT, "is not stuck at " + value + ", and has not parked it");
             }
             return seen.command(new ConsumerCommand.Skip(value),
                     seen.moveTo(new LogPosition(value.instance(), value.index() + 1), 0));
@@ -66,12 +65,12 @@ public final class OperatorCalls {
             if (value.isNowhere() ? !state.parked().isEmpty() : state.hasParked(value)) {
                 return seen.command(new ConsumerCommand.Retry(value));
             }
-            return !state.exists() ? missing(seen) : seen.refusal(ProblemType.CONFLICT,
+            return !state.exists() ? missing(seen) : seen.refusal(Refusal.CONFLICT,
                     "has parked no value" + (value.isNowhere() ? "" : " at " + value));
         };
     }
 
     private static ConsumerCall.Step missing(ConsumerCall.Seen seen) {
-        return new ConsumerCall.Refuse(ProblemType.NOT_FOUND, "there is no consumer '" + seen.state().name() + "'");
+        return new ConsumerCall.Refuse(Refusal.NOT_FOUND, "there is no consumer '" + seen.state().name() + "'");
     }
 }

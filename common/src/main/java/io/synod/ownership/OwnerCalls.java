@@ -1,6 +1,5 @@
 package io.synod.ownership;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.session.ConsumerState;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerCommand;
@@ -26,7 +25,7 @@ public final class OwnerCalls {
             ConsumerState state = seen.state();
             ConsumerState.Owner owner = state.owner();
             if (owner != null && !owner.name().equals(name) && seen.isLeased()) {
-                return seen.refusal(ProblemType.OWNED, "is owned by " + owner.name());
+                return seen.refusal(Refusal.OWNED, "is owned by " + owner.name());
             }
             if (seen.lacksRoom()) {
                 return seen.noRoom();
@@ -43,7 +42,7 @@ public final class OwnerCalls {
                 }
                 // A claim and its repeat would otherwise end each other's epochs until one of them runs out of time.
                 if (hasWritten) {
-                    return seen.refusal(ProblemType.OWNED, "is being claimed by another call of " + name);
+                    return seen.refusal(Refusal.OWNED, "is being claimed by another call of " + name);
                 }
             }
             return seen.command(new ConsumerCommand.Claim(state.revision(), name, leaseMillis, call));
@@ -65,7 +64,7 @@ public final class OwnerCalls {
         return (seen, hasWritten) -> {
             ConsumerCall.Step step = parking.next(seen, hasWritten);
             return step instanceof ConsumerCall.Done && !seen.state().hasParked(fault.position())
-                    ? seen.refusal(ProblemType.CONFLICT, "can park no more values; a consumer may have "
+                    ? seen.refusal(Refusal.CONFLICT, "can park no more values; a consumer may have "
                             + StreamLimits.PARKED_A_CONSUMER_MAX + ", and a log " + StreamLimits.PARKED_MAX)
                     : step;
         };
@@ -79,7 +78,7 @@ public final class OwnerCalls {
     private static ConsumerCall ofOwner(long epoch, ConsumerCommand.Change change) {
         return (seen, hasWritten) -> {
             if (!seen.state().isOwnedAt(epoch)) {
-                return seen.refusal(ProblemType.FENCED, "is not owned at the epoch " + epoch + "; claim it again");
+                return seen.refusal(Refusal.FENCED, "is not owned at the epoch " + epoch + "; claim it again");
             }
             return hasWritten ? new ConsumerCall.Done() : seen.command(change);
         };

@@ -2,7 +2,6 @@ package io.synod.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.session.AppendVerdicts;
 import io.synod.learner.session.ConsumerLeases;
@@ -105,7 +104,7 @@ final class OwnedLog {
 
     /** Runs a call to its end, and returns why it is refused; null if it succeeds. */
     @Nullable
-    ProblemType run(ConsumerCall call) {
+    Refusal run(ConsumerCall call) {
         boolean hasWritten = false;
         for (int steps = 0; step(call, hasWritten) instanceof ConsumerCall.Submit submit; steps++) {
             assertThat(steps).as("the appends of an undisturbed call").isLessThan(2);

@@ -8,7 +8,6 @@ import static io.synod.protocol.LogPosition.NOWHERE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.session.ConsumerState;
 import io.synod.learner.session.OwnershipTable;
 import io.synod.learner.state.LogState;
@@ -115,7 +114,7 @@ class OwnershipRulesTests {
         log.pass(LEASE_MILLIS);
         log.succeed(OwnerCalls.expire());
 
-        assertThat(log.run(OwnerCalls.renew(epoch, null))).isEqualTo(ProblemType.FENCED);
+        assertThat(log.run(OwnerCalls.renew(epoch, null))).isEqualTo(Refusal.FENCED);
         assertThat(log.move(at(1), 0)).isTrue();
     }
 
@@ -138,7 +137,7 @@ class OwnershipRulesTests {
         late.forEach(log::decide);
 
         assertThat(log.seen().isOwnedAt(epoch)).isTrue();
-        assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
     }
 
     @Test
@@ -150,7 +149,7 @@ class OwnershipRulesTests {
         log.leases.onRound(log.state.sessions().streams(), roundNanos);
         log.pass(0);
 
-        assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
     }
 
     @Test
@@ -158,11 +157,11 @@ class OwnershipRulesTests {
         long epoch = log.claim("a");
         log.pass(LEASE_MILLIS);
         assertThat(log.claim("a")).isEqualTo(epoch);
-        assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
 
         log.succeed(OwnerCalls.claim("a", 3 * LEASE_MILLIS, -1));
         log.pass(2L * LEASE_MILLIS);
-        assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
     }
 
     @Test
@@ -192,8 +191,8 @@ class OwnershipRulesTests {
         log.succeed(OperatorCalls.reset(at(2)));
 
         assertThat(log.move(at(3), epoch)).isFalse();
-        assertThat(log.run(OwnerCalls.renew(epoch, null))).isEqualTo(ProblemType.FENCED);
-        assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+        assertThat(log.run(OwnerCalls.renew(epoch, null))).isEqualTo(Refusal.FENCED);
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
         log.succeed(OwnerCalls.release("a", epoch, faultAt(2)));
         log.claim("b");
         assertThat(log.seen().generation()).isEqualTo(epoch + 1);
@@ -229,7 +228,7 @@ class OwnershipRulesTests {
             log.succeed(OwnerCalls.expire());
             assertThat(log.move(target, 0)).isTrue();
             assertThat(log.seen().generation()).isGreaterThan(epoch);
-            assertThat(log.run(log.claimBy("b"))).isEqualTo(ProblemType.OWNED);
+            assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
         }
     }
 
@@ -238,9 +237,9 @@ class OwnershipRulesTests {
         long epoch = log.claim("a");
         long generation = log.seen().generation();
         log.succeed(OwnerCalls.renew(epoch, faultAt(2)));
-        assertThat(log.run(OperatorCalls.skip(at(3)))).isEqualTo(ProblemType.CONFLICT);
+        assertThat(log.run(OperatorCalls.skip(at(3)))).isEqualTo(Refusal.CONFLICT);
         log.succeed(OwnerCalls.renew(epoch, null));
-        assertThat(log.run(OperatorCalls.skip(at(2)))).isEqualTo(ProblemType.CONFLICT);
+        assertThat(log.run(OperatorCalls.skip(at(2)))).isEqualTo(Refusal.CONFLICT);
         log.succeed(OwnerCalls.release("a", epoch, faultAt(2)));
         log.succeed(OperatorCalls.skip(at(2)));
         log.succeed(OperatorCalls.skip(at(2)));
@@ -284,7 +283,7 @@ class OwnershipRulesTests {
                 log.decide(new ConsumerCommand(log.consumer, new ConsumerCommand.Park(epoch, faultAt(i)))
                         .toAppend(List.of()));
             }
-            assertThat(log.run(OwnerCalls.park(epoch, faultAt(5_000)))).isEqualTo(ProblemType.CONFLICT);
+            assertThat(log.run(OwnerCalls.park(epoch, faultAt(5_000)))).isEqualTo(Refusal.CONFLICT);
             log.succeed(OwnerCalls.park(epoch, faultAt(1)));
         }
         AtomicAppend deletion = log.submitted(OperatorCalls.reset(NOWHERE), false);
@@ -292,7 +291,7 @@ class OwnershipRulesTests {
         log.consumer = "last";
         ConsumerCall parking = OwnerCalls.park(log.claim("a"), faultAt(1));
 
-        assertThat(log.run(parking)).isEqualTo(ProblemType.CONFLICT);
+        assertThat(log.run(parking)).isEqualTo(Refusal.CONFLICT);
         log.decide(deletion);
         log.succeed(parking);
     }
@@ -302,8 +301,8 @@ class OwnershipRulesTests {
         for (int i = 0; i < StreamLimits.CONSUMERS_MAX; i++) {
             log.decide(appendOf(new Move("c" + i, NOWHERE, at(1))));
         }
-        assertThat(log.run(log.claimBy("a"))).isEqualTo(ProblemType.TOO_MANY_CONSUMERS);
-        assertThat(log.run(OperatorCalls.reset(at(1)))).isEqualTo(ProblemType.TOO_MANY_CONSUMERS);
+        assertThat(log.run(log.claimBy("a"))).isEqualTo(Refusal.TOO_MANY_CONSUMERS);
+        assertThat(log.run(OperatorCalls.reset(at(1)))).isEqualTo(Refusal.TOO_MANY_CONSUMERS);
         log.consumer = "c0";
         assertThat(log.move(at(2), log.claim("a"))).isTrue();
     }

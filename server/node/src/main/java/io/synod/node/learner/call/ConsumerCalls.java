@@ -5,6 +5,7 @@ import io.synod.answer.ProblemType;
 import io.synod.node.problem.ProblemException;
 import io.synod.ownership.ConsumerCall;
 import io.synod.ownership.OwnerCalls;
+import io.synod.ownership.Refusal;
 import io.synod.protocol.Levels;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.runtime.thread.Scheduler;
@@ -53,11 +54,20 @@ public final class ConsumerCalls {
                 case ConsumerCall.Done() -> {
                     return consumers.ownershipOf(seen);
                 }
-                case ConsumerCall.Refuse(ProblemType type, String detail) -> throw type == ProblemType.NOT_FOUND
-                        ? ProblemException.notFound(type, detail) : ProblemException.conflict(type, detail);
+                case ConsumerCall.Refuse(Refusal type, String detail) -> throw problemOf(type, detail);
                 case ConsumerCall.Submit(AtomicAppend append) -> hasWritten |= submit(append, endNanos);
             }
         }
+    }
+
+    private static ProblemException problemOf(Refusal refusal, String detail) {
+        return switch (refusal) {
+            case OWNED -> ProblemException.conflict(ProblemType.OWNED, detail);
+            case FENCED -> ProblemException.conflict(ProblemType.FENCED, detail);
+            case CONFLICT -> ProblemException.conflict(ProblemType.CONFLICT, detail);
+            case NOT_FOUND -> ProblemException.notFound(ProblemType.NOT_FOUND, detail);
+            case TOO_MANY_CONSUMERS -> ProblemException.conflict(ProblemType.TOO_MANY_CONSUMERS, detail);
+        };
     }
 
     private boolean submit(AtomicAppend append, long endNanos) throws InterruptedException {

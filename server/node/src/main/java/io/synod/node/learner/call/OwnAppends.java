@@ -59,7 +59,7 @@ public final class OwnAppends {
         boolean isKnown = scheduler.awaitDone(claim.settled, endNanos - scheduler.nanoTime())
                 && loop.execute((now, effects) -> claim.send(bytes, verdict))
                 && scheduler.awaitDone(verdict, endNanos - scheduler.nanoTime());
-        return isKnown ? verdict.join() : Verdict.UNKNOWN;
+        return isKnown ? verdict.resultNow() : Verdict.UNKNOWN;
     }
 
     private OwnClaim claim() throws InterruptedException {
