@@ -31,7 +31,7 @@ class ProofsTests {
     @Test
     void aConsumerHasWorkedWhenAReaderFindsOneOfItsNewResults() throws IOException, InterruptedException {
         Application givesJobs = (Application) Proxy.newProxyInstance(Application.class.getClassLoader(),
-                new Class<?>[] {Application.class}, (_, _, _) -> "job");
+                new Class<?>[] {Application.class}, (_, _, _) -> new Application.Input("job", 1));
         ConsumerDoor door = new ConsumerDoor(user, () -> givesJobs, new AtomicInteger(), new ArrayList<>());
         Cursor reader = new Cursor(user, "reader", Selection.ALL, START);
         assertThat(door.step()).isTrue();
