@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Owners and standbys on each way to a cluster, at three members on real sockets. */
-@Tag("slow")
+@Tag("long")
 @Timeout(60)
 class OwnedConsumersTests {
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes of {@code synod tail} under the name of one consumer. */
-@Tag(Tags.SLOW)
 @Tag(Tags.API)
 class TailOwnersIT {
 
