@@ -1,10 +1,24 @@
+{{/* Is not empty for the manifests of deploy/kubernetes, which kubectl applies, and kubectl knows no hooks. */}}
+{{- define "synod.withoutHooks" }}{{ if and .Values.shortNames (not (include "synod.hasCluster" .)) }}true{{ end }}{{ end }}
+
 {{- define "synod.hook" -}}
 {{- include "synod.metadata" (list . (printf "%s-secrets" (include "synod.name" .))) }}
+{{- if not (include "synod.withoutHooks" .) }}
 annotations:
   helm.sh/hook: pre-install,pre-upgrade
   helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+{{- end }}
+{{- end }}
+
+{{- $of := list . (include "synod.reader" . | fromYaml).role }}
+{{- define "synod.secretsContainer" -}}
+name: secrets
+{{ include "synod.containerFields" . }}
+command: [synod, secrets, create, {{ include "synod.name" (index . 0) | quote }}]
+terminationMessagePolicy: FallbackToLogsOnError
+{{ include "synod.commandResources" . }}
 {{- end -}}
-# A job makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
+# A pod makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
 # volumes do.
 apiVersion: v1
 kind: ServiceAccount
@@ -35,6 +49,40 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "syn
 subjects:
   - {kind: ServiceAccount, name: {{ include "synod.name" . }}-secrets, namespace: {{ quote .Release.Namespace }}}
 ---
+{{- if include "synod.withoutHooks" . }}
+# Kubernetes does not let a job change, so a job would keep corrected manifests from being applied.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  {{- include "synod.hook" . | nindent 2 }}
+spec:
+  # Two pods would compete for the same secrets.
+  strategy: {type: Recreate}
+  {{- $labels := dict "app.kubernetes.io/name" (printf "%s-secrets" (include "synod.name" .)) | toJson }}
+  selector:
+    matchLabels: {{ $labels }}
+  template:
+    metadata:
+      labels: {{ $labels }}
+    spec:
+      {{- include "synod.podFields" . | nindent 6 }}
+      serviceAccountName: {{ include "synod.name" . }}-secrets
+      initContainers:
+        - {{ include "synod.secretsContainer" $of | indent 10 | trim }}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+      containers:
+        - name: done
+          {{- include "synod.containerFields" $of | nindent 10 }}
+          command: [bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
+          {{- include "synod.commandResources" . | nindent 10 }}
+          # Kubernetes gives no token to a container that has a volume at this path.
+          volumeMounts:
+            - {name: no-token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        - {name: no-token, emptyDir: {}}
+{{- else }}
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -54,12 +102,9 @@ spec:
       serviceAccountName: {{ include "synod.name" . }}-secrets
       restartPolicy: Never
       containers:
-        - name: secrets
-          {{- include "synod.containerFields" (list . (include "synod.reader" . | fromYaml).role) | nindent 10 }}
-          command: [synod, secrets, create, {{ include "synod.name" . | quote }}]
-          terminationMessagePolicy: FallbackToLogsOnError
-          {{- include "synod.commandResources" . | nindent 10 }}
+        - {{ include "synod.secretsContainer" $of | indent 10 | trim }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: tmp, emptyDir: {}}
+{{- end }}
