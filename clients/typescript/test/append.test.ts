@@ -73,6 +73,11 @@ for (const key of [undefined, 'own']) {
     };
     b.onAppend = () => ({ problem: 'not-submitted' });
     await assert.rejects(first.append(1, { key }), UnknownOutcomeError);
+    // An attempt that is under way at the deadline has an unknown outcome, so the host goes after its first refusal.
+    b.onAppend = () => {
+      setImmediate(() => b.kill());
+      return { problem: 'not-submitted' };
+    };
     await assert.rejects(second.append(1, { key }), NotSubmittedError);
   });
 }
