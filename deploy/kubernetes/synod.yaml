@@ -142,17 +142,6 @@ spec:
     matchLabels:
       app.kubernetes.io/name: proposer
 ---
-# Source: synod/templates/secrets.yaml
-# A pod makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
-# volumes do.
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: "synod-secrets"
-  namespace: "synod"
-  labels:
-    app.kubernetes.io/part-of: synod
----
 # Source: synod/templates/configuration.yaml
 # A change of these lists restarts no pod, because a running member takes the members from the log.
 apiVersion: v1
@@ -184,40 +173,6 @@ data:
     paxos.cluster.acceptors=acceptor-0.acceptor:7700,acceptor-1.acceptor:7700,acceptor-2.acceptor:7700
     paxos.cluster.learners=learner-0.learner:7800,learner-1.learner:7800
     paxos.cluster.proposers=proposer-0.proposer:7600,proposer-1.proposer:7600
----
-# Source: synod/templates/secrets.yaml
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: "synod-secrets"
-  namespace: "synod"
-  labels:
-    app.kubernetes.io/part-of: synod
-rules:
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [create]
-  - apiGroups: [""]
-    resources: [secrets]
-    verbs: [get]
-    resourceNames:
-      - synod-keys
-      - synod-client-keys
-      - synod-http
-      - synod-operator
-      - synod-application
----
-# Source: synod/templates/secrets.yaml
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: "synod-secrets"
-  namespace: "synod"
-  labels:
-    app.kubernetes.io/part-of: synod
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: synod-secrets}
-subjects:
-  - {kind: ServiceAccount, name: synod-secrets, namespace: "synod"}
 ---
 # Source: synod/templates/clients.yaml
 apiVersion: v1
@@ -424,68 +379,6 @@ spec:
         - {name: members, configMap: {name: synod-members}}
         - {name: keys, secret: {secretName: "synod-client-keys", defaultMode: 288}}
         - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
----
-# Source: synod/templates/secrets.yaml
-# Kubernetes does not let a job change, so a job would keep corrected manifests from being applied.
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: "synod-secrets"
-  namespace: "synod"
-  labels:
-    app.kubernetes.io/part-of: synod
-spec:
-  # Two pods would compete for the same secrets.
-  strategy: {type: Recreate}
-  selector:
-    matchLabels: {"app.kubernetes.io/name":"synod-secrets"}
-  template:
-    metadata:
-      labels: {"app.kubernetes.io/name":"synod-secrets"}
-    spec:
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        runAsGroup: 10001
-        runAsNonRoot: true
-        runAsUser: 10001
-        seccompProfile:
-          type: RuntimeDefault
-      serviceAccountName: synod-secrets
-      initContainers:
-        - name: secrets
-          image: "synod-learner:0.5.0"
-          imagePullPolicy: IfNotPresent
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          command: [synod, secrets, create, "synod"]
-          terminationMessagePolicy: FallbackToLogsOnError
-          resources:
-            requests: {cpu: 50m, memory: 128Mi}
-            limits: {memory: 768Mi}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
-      containers:
-        - name: done
-          image: "synod-learner:0.5.0"
-          imagePullPolicy: IfNotPresent
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          command: [bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
-          resources:
-            requests: {cpu: 50m, memory: 128Mi}
-            limits: {memory: 768Mi}
-          # Kubernetes gives no token to a container that has a volume at this path.
-          volumeMounts:
-            - {name: no-token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
-      volumes:
-        - {name: tmp, emptyDir: {}}
-        - {name: no-token, emptyDir: {}}
 ---
 # Source: synod/templates/members.yaml
 apiVersion: apps/v1
@@ -858,3 +751,129 @@ spec:
         - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
         - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
         - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
+---
+# Source: synod/templates/secrets.yaml
+# A pod makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
+# volumes do.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: "synod-secrets"
+  namespace: "synod"
+  labels:
+    app.kubernetes.io/part-of: synod
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+---
+# Source: synod/templates/secrets.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: "synod-secrets"
+  namespace: "synod"
+  labels:
+    app.kubernetes.io/part-of: synod
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+rules:
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [create]
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get]
+    resourceNames:
+      - synod-keys
+      - synod-client-keys
+      - synod-http
+      - synod-operator
+      - synod-application
+  - apiGroups: [apps]
+    resources: [deployments]
+    verbs: [delete]
+    resourceNames: [synod-secrets]
+---
+# Source: synod/templates/secrets.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: "synod-secrets"
+  namespace: "synod"
+  labels:
+    app.kubernetes.io/part-of: synod
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: synod-secrets}
+subjects:
+  - {kind: ServiceAccount, name: synod-secrets, namespace: "synod"}
+---
+# Source: synod/templates/secrets.yaml
+# Kubernetes does not let a job change, so a job would keep corrected manifests from being applied.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: "synod-secrets"
+  namespace: "synod"
+  labels:
+    app.kubernetes.io/part-of: synod
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-weight: "1"
+spec:
+  # Two pods would compete for the same secrets.
+  strategy: {type: Recreate}
+  selector:
+    matchLabels: {"app.kubernetes.io/name":"synod-secrets"}
+  template:
+    metadata:
+      labels: {"app.kubernetes.io/name":"synod-secrets"}
+    spec:
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: synod-secrets
+      initContainers:
+        - name: secrets
+          image: "synod-learner:0.5.0"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          command: [synod, secrets, create, "synod"]
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources:
+            requests: {cpu: 50m, memory: 128Mi}
+            limits: {memory: 768Mi}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+      containers:
+        # The Deployment deletes itself, so that applying the manifests later makes the missing secrets again.
+        - name: finish
+          image: "synod-learner:0.5.0"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          command:
+            - bash
+            - -c
+            - trap 'exit 0' TERM; sleep 120 & wait; exec synod secrets finish synod
+          resources:
+            requests: {cpu: 50m, memory: 128Mi}
+            limits: {memory: 768Mi}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - {name: tmp, emptyDir: {}}

@@ -1,15 +1,12 @@
-{{/* Is not empty for the manifests of deploy/kubernetes, which kubectl applies, and kubectl knows no hooks. */}}
-{{- define "synod.withoutHooks" }}{{ if and .Values.shortNames (not (include "synod.hasCluster" .)) }}true{{ end }}{{ end }}
-
 {{- define "synod.hook" -}}
 {{- include "synod.metadata" (list . (printf "%s-secrets" (include "synod.name" .))) }}
-{{- if not (include "synod.withoutHooks" .) }}
 annotations:
   helm.sh/hook: pre-install,pre-upgrade
   helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 {{- end }}
-{{- end }}
 
+{{- /* Only the manifests of deploy/kubernetes are rendered in this way. */}}
+{{- $forKubectl := and .Values.shortNames (not (include "synod.hasCluster" .)) }}
 {{- $of := list . (include "synod.reader" . | fromYaml).role }}
 {{- define "synod.secretsContainer" -}}
 name: secrets
@@ -40,6 +37,12 @@ rules:
       {{- range list "keys" "client-keys" "http" "operator" "application" }}
       - {{ include "synod.name" $ }}-{{ . }}
       {{- end }}
+  {{- if $forKubectl }}
+  - apiGroups: [apps]
+    resources: [deployments]
+    verbs: [delete]
+    resourceNames: [{{ include "synod.name" . }}-secrets]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -49,12 +52,13 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "syn
 subjects:
   - {kind: ServiceAccount, name: {{ include "synod.name" . }}-secrets, namespace: {{ quote .Release.Namespace }}}
 ---
-{{- if include "synod.withoutHooks" . }}
+{{- if $forKubectl }}
 # Kubernetes does not let a job change, so a job would keep corrected manifests from being applied.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "synod.hook" . | nindent 2 }}
+    helm.sh/hook-weight: "1"
 spec:
   # Two pods would compete for the same secrets.
   strategy: {type: Recreate}
@@ -72,16 +76,18 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
       containers:
-        - name: done
+        # The Deployment deletes itself, so that applying the manifests later makes the missing secrets again.
+        - name: finish
           {{- include "synod.containerFields" $of | nindent 10 }}
-          command: [bash, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
+          command:
+            - bash
+            - -c
+            - trap 'exit 0' TERM; sleep 120 & wait; exec synod secrets finish {{ include "synod.name" . }}
           {{- include "synod.commandResources" . | nindent 10 }}
-          # Kubernetes gives no token to a container that has a volume at this path.
           volumeMounts:
-            - {name: no-token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: tmp, emptyDir: {}}
-        - {name: no-token, emptyDir: {}}
 {{- else }}
 apiVersion: batch/v1
 kind: Job

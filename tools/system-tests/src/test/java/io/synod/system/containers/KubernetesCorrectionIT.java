@@ -57,7 +57,7 @@ class KubernetesCorrectionIT {
 
     @Test
     void correctedManifestsAreAppliedAtOnceAndRunInAnyNamespace(@TempDir Path directory) throws IOException {
-        try (Kubernetes cluster = new Kubernetes(getClass(), "roles")) {
+        try (Kubernetes cluster = new Kubernetes(getClass(), "roles"); KubernetesLoad load = new KubernetesLoad()) {
             applyTheManifests(cluster, directory, role -> "localhost/wrong-" + role);
             cluster.await("kubectl get pods | grep 'synod-secrets.*Image'");
 
@@ -67,8 +67,9 @@ class KubernetesCorrectionIT {
 
             cluster.await("kubectl get pods --selector app.kubernetes.io/part-of | grep -c ' 1/1 ' | grep -x 9");
             cluster.run("kubectl exec deployment/client -- synod submit hello");
-            makeTheSecretsAgain(cluster);
-            applyTheManifests(cluster, directory, Kubernetes::image);
+            load.start(cluster);
+            makeALostSecretAgain(cluster, directory);
+            load.requireNothingLost();
             assertThat(cluster.run("kubectl exec acceptor-1 -- synod tail")).contains("\thello\n");
             cluster.await("kubectl exec learner-0 -- synod status | grep Healthy");
             assertThat(cluster.run("kubectl exec learner-0 -- synod members"))
@@ -76,15 +77,16 @@ class KubernetesCorrectionIT {
         }
     }
 
-    private static void makeTheSecretsAgain(Kubernetes cluster) {
+    private static void makeALostSecretAgain(Kubernetes cluster, Path directory) throws IOException {
         String secrets = cluster.run(SECRETS);
+        cluster.run("kubectl wait --for=delete --timeout=5m deployment/synod-secrets");
+        cluster.run("kubectl delete secret synod-client-keys");
 
-        cluster.run("kubectl rollout restart deployment/synod-secrets");
+        applyTheManifests(cluster, directory, Kubernetes::image);
+        applyTheManifests(cluster, directory, Kubernetes::image);
+
         cluster.run("kubectl rollout status deployment/synod-secrets");
-
         assertThat(cluster.run(SECRETS)).isEqualTo(secrets);
-        assertThat(cluster.run("kubectl exec deployment/synod-secrets -c done -- ls -R /var/run/secrets"))
-                .contains("serviceaccount").doesNotContain("token");
     }
 
     private static void applyTheManifests(Kubernetes cluster, Path directory, UnaryOperator<String> imageOfRole)
@@ -93,10 +95,13 @@ class KubernetesCorrectionIT {
                 namespace: %s
                 resources: [%s]
                 images: [%s]
-                # The cluster of this test may have fewer than three nodes.
+                # The cluster of this test may have a single small node.
                 patches:
                   - target: {kind: StatefulSet, name: acceptor}
                     patch: '[{"op": "remove", "path": "/spec/template/spec/affinity"}]'
+                  - target: {kind: StatefulSet}
+                    patch: |
+                      - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 100m}
                 """.formatted(cluster.namespace(),
                 directory.toRealPath().relativize(Synod.root().toRealPath().resolve("deploy/kubernetes")),
                 Stream.of("acceptor", "proposer", "learner", "client").map(role -> "{name: registry.example/synod-"

@@ -109,7 +109,6 @@ class KubernetesTests {
         Map<String, JsonNode> objects = objects("deploy/kubernetes/render");
 
         assertThat(objects.keySet()).noneMatch(name -> name.startsWith("Job/"));
-        assertThat(objects.toString()).doesNotContain("helm.sh/hook");
         assertThat(at(objects, "Deployment/synod-secrets", "/spec/template/spec/initContainers/0/command"))
                 .map(JsonNode::asText).containsExactly("synod", "secrets", "create", "synod");
     }
