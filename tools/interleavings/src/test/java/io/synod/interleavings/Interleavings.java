@@ -2,6 +2,7 @@ package io.synod.interleavings;
 
 import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
 
+import io.synod.protocol.entry.ValueBlocks;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Objects;
@@ -82,6 +83,8 @@ public final class Interleavings {
         // Lincheck rewrites a class at its first direct use. It would miss the start of a thread that a factory has
         // made before that, and take the wait for that thread for a hang.
         LincheckInstrumentation.INSTANCE.ensureClassHierarchyIsTransformed(Thread.class);
+        // A guarantee holds only where the caller is rewritten, and none can name the anonymous iterator of a block.
+        LincheckInstrumentation.INSTANCE.ensureClassHierarchyIsTransformed(ValueBlocks.class);
     }
 
     private Interleavings() {}
