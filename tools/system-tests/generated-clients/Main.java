@@ -34,7 +34,8 @@ public final class Main {
         Place place = synod.submitValue("Zoë", "java-1", List.of(STREAM), List.of("type:Booked"));
         long instance = place.getInstance();
         print("position", synod.readPosition(null).getInstance() >= instance);
-        Page page = synod.readValues(null, List.of(STREAM), null, null, null, null, null, null, null);
+        Page page = synod.readValues(null, List.of(STREAM), null, null, null, null, null, null, null, null, null,
+                null);
         for (Value value : page.getValues()) {
             print("read", value.getValue().equals("Zoë"), value.getHeaders().get("type"),
                     value.getInstance() == instance, value.getTime() != null);
