@@ -117,7 +117,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     }
 
     /**
-     * Sets the {@linkplain LogConsumer#lease lease} of the consumer, from the next start on. The default is 10 seconds.
+     * Sets the {@linkplain io.synod.LogConsumer#lease lease} of the consumer, from the next start on. The default is
+     * 10 seconds.
      *
      * @throws IllegalStateException if the adapter is no consumer
      */
