@@ -153,7 +153,8 @@ class HttpGuardIT {
                     continue;
                 }
                 seen.add(call);
-                boolean submits = call.equals("POST /api/values") || call.equals("POST /api/appends");
+                boolean submits = call.equals("POST /api/values") || call.equals("POST /api/appends")
+                        || call.startsWith("POST /api/consumers/");
                 Http.Answer refused = call(service, parts[0], parts[1], submits ? "reader" : "submitter");
                 assertThat(refused.status()).as("%s: %s", service, call).isEqualTo(403);
                 assertThat(refused.json().path("type").asString()).isEqualTo("urn:synod:problem:role-too-small");
