@@ -63,6 +63,7 @@ class LogRotationTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("long")
     void aStoreThatIsNotTrimmedDoesNotCollectSmallFiles(boolean compacts, @TempDir Path root)
             throws IOException, RocksDBException {
         Path directory = root.resolve("engine");

@@ -35,7 +35,6 @@ import tools.jackson.databind.JsonNode;
  * a cluster under load.
  */
 @Tag(Tags.CONSOLE)
-@Tag(Tags.SLOW)
 @Isolated("its queries need timely scrapes")
 class MonitoringIT {
 
