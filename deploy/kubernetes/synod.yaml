@@ -753,7 +753,7 @@ spec:
         - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
 ---
 # Source: synod/templates/secrets.yaml
-# A pod makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
+# A job makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
 # volumes do.
 apiVersion: v1
 kind: ServiceAccount
@@ -790,10 +790,6 @@ rules:
       - synod-http
       - synod-operator
       - synod-application
-  - apiGroups: [apps]
-    resources: [deployments]
-    verbs: [delete]
-    resourceNames: [synod-secrets]
 ---
 # Source: synod/templates/secrets.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -811,9 +807,8 @@ subjects:
   - {kind: ServiceAccount, name: synod-secrets, namespace: "synod"}
 ---
 # Source: synod/templates/secrets.yaml
-# Kubernetes does not let a job change, so a job would keep corrected manifests from being applied.
-apiVersion: apps/v1
-kind: Deployment
+apiVersion: batch/v1
+kind: Job
 metadata:
   name: "synod-secrets"
   namespace: "synod"
@@ -824,13 +819,12 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-weight: "1"
 spec:
-  # Two pods would compete for the same secrets.
-  strategy: {type: Recreate}
-  selector:
-    matchLabels: {"app.kubernetes.io/name":"synod-secrets"}
+  backoffLimit: 3
+  # A job cannot be changed, so it must be gone before manifests with another image are applied.
+  ttlSecondsAfterFinished: 120
+  # A job whose image cannot be pulled would never finish, and so would never go.
+  activeDeadlineSeconds: 900
   template:
-    metadata:
-      labels: {"app.kubernetes.io/name":"synod-secrets"}
     spec:
       enableServiceLinks: false
       securityContext:
@@ -842,7 +836,8 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       serviceAccountName: synod-secrets
-      initContainers:
+      restartPolicy: Never
+      containers:
         - name: secrets
           image: "synod-learner:0.5.0"
           imagePullPolicy: IfNotPresent
@@ -852,24 +847,6 @@ spec:
             capabilities: {drop: [ALL]}
           command: [synod, secrets, create, "synod"]
           terminationMessagePolicy: FallbackToLogsOnError
-          resources:
-            requests: {cpu: 50m, memory: 128Mi}
-            limits: {memory: 768Mi}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
-      containers:
-        # The Deployment deletes itself, so that applying the manifests later makes the missing secrets again.
-        - name: finish
-          image: "synod-learner:0.5.0"
-          imagePullPolicy: IfNotPresent
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          command:
-            - bash
-            - -c
-            - trap 'exit 0' TERM; sleep 120 & wait; exec synod secrets finish synod
           resources:
             requests: {cpu: 50m, memory: 128Mi}
             limits: {memory: 768Mi}

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The calls to the API of Kubernetes that the pod which makes the secrets needs. None of them changes a secret. */
+/** Reads and creates the secrets of one namespace through the API of Kubernetes. It never changes a secret. */
 final class SecretsApi {
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -26,13 +26,11 @@ final class SecretsApi {
     private final ServiceCalls calls;
     private final PeerAddress server;
     private final String path;
-    private final String deploymentsPath;
 
     SecretsApi(ServiceCalls calls, PeerAddress server, String namespace) {
         this.calls = calls;
         this.server = server;
         this.path = "/api/v1/namespaces/" + namespace + "/secrets";
-        this.deploymentsPath = "/apis/apps/v1/namespaces/" + namespace + "/deployments";
     }
 
     /**
@@ -83,14 +81,6 @@ final class SecretsApi {
     void create(String name, Map<String, String> files) throws IOException {
         require(HttpURLConnection.HTTP_CREATED, calls.call(server, path, manifest(name, files).toString(), ANSWER_MAX),
                 "create the secret " + name);
-    }
-
-    /** @throws CommandFailure if the API refuses. A Deployment that is gone already counts as deleted */
-    void deleteDeployment(String name) throws IOException {
-        ServiceCalls.Answer answer = calls.delete(server, deploymentsPath + "/" + name, ANSWER_MAX);
-        if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-            require(HttpURLConnection.HTTP_OK, answer, "delete the Deployment " + name);
-        }
     }
 
     private static void require(int status, ServiceCalls.Answer answer, String what) {

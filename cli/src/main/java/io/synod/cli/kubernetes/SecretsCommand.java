@@ -37,7 +37,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "secrets", description = {
         "Makes or rotates the secrets of a cluster on Kubernetes. It runs in a pod.",
         "\"create\" creates the secrets with keys and tokens that do not exist yet. The Helm chart's job runs it.",
-        "\"finish\" deletes the Deployment that takes the place of that job in the manifests. Its own pod runs it.",
         "\"add\", \"promote\" and \"retire\" are the steps of a rotation, as with keygen. Run them in a member's pod. "
                 + "Each waits until the members have the keys of the step before it, and prints the changed secrets "
                 + "for 'kubectl replace -f -'."
@@ -50,7 +49,7 @@ public final class SecretsCommand implements Callable<Integer> {
     private static final Duration DELIVERY_MAX = Duration.ofMinutes(2);
 
     enum Action {
-        create, finish, add, promote, retire
+        create, add, promote, retire
     }
 
     @Mixin
@@ -80,8 +79,6 @@ public final class SecretsCommand implements Callable<Integer> {
         ReleaseSecrets secrets = new ReleaseSecrets(release);
         if (action == Action.create) {
             secrets.createMissing(SecretsApi.ofThisPod(), out::println);
-        } else if (action == Action.finish) {
-            SecretsApi.ofThisPod().deleteDeployment(release + "-secrets");
         } else {
             RotationStep step = RotationStep.valueOf(action.name().toUpperCase(Locale.ROOT));
             out.println(secrets.manifests(step.take(awaitTurn(step))));

@@ -325,19 +325,6 @@ public final class ServiceCalls {
         return answer(connection);
     }
 
-    /**
-     * Deletes the resource at a path of a service.
-     *
-     * @param wait how long to wait for the answer
-     * @throws IOException if there is no answer
-     */
-    public Answer delete(PeerAddress service, String path, Duration wait) throws IOException {
-        HttpURLConnection connection = open(service, path, wait);
-        connection.setRequestMethod("DELETE");
-        connection.setRequestProperty("Accept", ACCEPTED);
-        return answer(connection);
-    }
-
     private static Answer answer(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream body = status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {

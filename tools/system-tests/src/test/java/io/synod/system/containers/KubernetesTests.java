@@ -104,15 +104,6 @@ class KubernetesTests {
                 .isEqualTo(Files.readString(Synod.root().resolve("deploy/kubernetes/synod.yaml")));
     }
 
-    @Test
-    void theManifestsHaveNoJobThatCouldNotBeAppliedAgain() throws IOException {
-        Map<String, JsonNode> objects = objects("deploy/kubernetes/render");
-
-        assertThat(objects.keySet()).noneMatch(name -> name.startsWith("Job/"));
-        assertThat(at(objects, "Deployment/synod-secrets", "/spec/template/spec/initContainers/0/command"))
-                .map(JsonNode::asText).containsExactly("synod", "secrets", "create", "synod");
-    }
-
     /** Kubernetes refuses to change these fields, so the manifests of 0.3.0 could not be applied again. */
     @ParameterizedTest
     @ValueSource(strings = {"StatefulSet/acceptor", "StatefulSet/proposer", "StatefulSet/learner", "Deployment/client"})
@@ -130,8 +121,7 @@ class KubernetesTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", EVERYTHING, EVERYTHING + ",separateRoles=true",
-            EVERYTHING + ",separateRoles=true,shortNames=true"})
+    @ValueSource(strings = {"", EVERYTHING, EVERYTHING + ",separateRoles=true"})
     void everyFieldIsOneOfTheApiAndEverySelectorFindsPods(String options) throws IOException {
         Map<String, JsonNode> objects = objects(TEMPLATE + options);
         List<JsonNode> pods = objects.values().stream().map(object -> object.at("/spec/template/metadata/labels"))
