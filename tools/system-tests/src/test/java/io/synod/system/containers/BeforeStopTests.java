@@ -7,10 +7,12 @@ import io.synod.system.support.Hosts;
 import io.synod.system.support.Requirement;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the script by which a deleted pod waits, against given answers and on a clock that its pauses advance. */
+@Tag("long")
 class BeforeStopTests {
 
     /** The namespaces give the script a {@code /tmp} and a process 1 of its own. After an hour, an operator ends it. */
