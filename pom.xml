@@ -119,7 +119,8 @@
     <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
     <!-- Tests that run for long enough use C2, which takes less time if it inlines as little as it does in the services. -->
     <synod.test.little-inlining>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.little-inlining>
-    <synod.test.jvm-args>-Xms512m -Xmx1g -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
+    <synod.test.heap>-Xmx1g</synod.test.heap>
+    <synod.test.jvm-args>-Xms512m ${synod.test.heap} -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
     <uplot.version>1.6.24</uplot.version>
   </properties>
 

@@ -17,6 +17,8 @@
   <properties>
     <!-- The share of their seeds that tests of the genuine roles run. Mutants and seeds that once failed always run in full. -->
     <synod.simulation.percent>5</synod.simulation.percent>
+    <!-- The heap decides how many seeds run at a time, so it grows with the machine. -->
+    <synod.test.heap>-XX:MaxRAMPercentage=25</synod.test.heap>
     <!-- These tests compute for long enough that C2 pays. Simulated threads are the JDK's continuations. -->
     <synod.test.jit-args>${synod.test.little-inlining} --add-exports=java.base/jdk.internal.vm=ALL-UNNAMED</synod.test.jit-args>
     <!-- ".ci/run" skips this module's tests in one build, and runs them in another build beside it. -->

@@ -20,6 +20,9 @@ import java.util.function.Consumer;
 /** Runs many seeds, several at a time; each run is single-threaded and independent of the others. */
 public final class SeedRunner {
 
+    /** A run holds all disks of its cluster and all submitted values, which can be more than half of this. */
+    private static final long HEAP_BYTES_PER_RUN = 1L << 30;
+
     private final Mix mix;
     private final Roles roles;
     private final int threads;
@@ -38,9 +41,18 @@ public final class SeedRunner {
         this.keepGoing = keepGoing;
     }
 
-    /** Returns a runner of genuine roles over the broad mix, on all processors. */
-    public static SeedRunner broad() {
-        return new SeedRunner(Mix.BROAD, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+    /** Returns a runner of genuine roles that stops at the first failure. */
+    public static SeedRunner of(Mix mix) {
+        return new SeedRunner(mix, Roles.GENUINE, defaultThreads(), false);
+    }
+
+    /** Returns how many runs fit this JVM at a time. More runs could fail each other by filling the heap. */
+    static int defaultThreads() {
+        return threadsFor(Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory());
+    }
+
+    static int threadsFor(int processors, long heapBytes) {
+        return Math.clamp(heapBytes / HEAP_BYTES_PER_RUN, 1, processors);
     }
 
     /**

@@ -62,8 +62,8 @@ public final class SimulateCommand implements Callable<Integer> {
     private Mix mix = Mix.BROAD;
 
     @Option(names = "--threads", paramLabel = "N",
-            description = "How many seeds run at a time (default: one for each processor).")
-    private int threads = Runtime.getRuntime().availableProcessors();
+            description = "How many seeds run at a time (default: one for each processor, if each gets 1 GB of heap).")
+    private int threads = SeedRunner.defaultThreads();
 
     @Option(names = "--keep-going", description = "Runs all seeds, even after one has failed.")
     private boolean keepGoing;

@@ -27,9 +27,7 @@ class ConnectionTests {
 
     @Test
     void nothingGoesWrongWhereApplicationsWriteByUrl() {
-        Totals totals =
-                new SeedRunner(Mix.CONNECTIONS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false)
-                        .run(1, Seeds.shareOf(200), result -> {});
+        Totals totals = SeedRunner.of(Mix.CONNECTIONS).run(1, Seeds.shareOf(200), result -> {});
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();

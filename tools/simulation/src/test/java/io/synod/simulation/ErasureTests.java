@@ -25,8 +25,7 @@ class ErasureTests {
 
     @Test
     void nothingGoesWrongWhereStreamsAreErased() {
-        Totals totals = new SeedRunner(Mix.ERASURES, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false)
-                .run(1, SEEDS, result -> {});
+        Totals totals = SeedRunner.of(Mix.ERASURES).run(1, SEEDS, result -> {});
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
@@ -38,8 +37,7 @@ class ErasureTests {
     /** Few runs of the other mix make a learner skip, and every run of this mix may. */
     @Test
     void nothingGoesWrongWhereLearnersSkipOverErasures() {
-        Totals totals = new SeedRunner(Mix.SNAPSHOTS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false)
-                .run(1, Seeds.shareOf(100), result -> {});
+        Totals totals = SeedRunner.of(Mix.SNAPSHOTS).run(1, Seeds.shareOf(100), result -> {});
 
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().erasures.skipped).as("%s", totals.faults().erasures).isPositive();

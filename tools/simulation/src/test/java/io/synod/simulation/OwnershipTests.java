@@ -30,8 +30,7 @@ class OwnershipTests {
 
     @Test
     void nothingGoesWrongWhereConsumersHaveOwners() {
-        Totals totals = new SeedRunner(Mix.OWNERS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false)
-                .run(1, Seeds.shareOf(100), result -> {});
+        Totals totals = SeedRunner.of(Mix.OWNERS).run(1, Seeds.shareOf(100), result -> {});
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();

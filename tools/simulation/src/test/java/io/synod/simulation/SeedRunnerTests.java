@@ -8,8 +8,16 @@ import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SeedRunnerTests {
+
+    @ParameterizedTest
+    @CsvSource({"2, 1024, 1", "2, 6000, 2", "16, 4000, 3", "4, 100, 1"})
+    void onlyAsManySeedsRunAtATimeAsTheHeapHolds(int processors, long heapMegabytes, int threads) {
+        assertThat(SeedRunner.threadsFor(processors, heapMegabytes << 20)).isEqualTo(threads);
+    }
 
     @Test
     void aRunThatFillsTheHeapFailsByItsSeedAndTheOthersGoOn() {

@@ -1,9 +1,9 @@
 package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.synod.simulation.cluster.Result;
-import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.reference.SubmittedAppends.Verdict;
@@ -12,8 +12,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +37,7 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void nothingGoesWrongInClustersOfEveryKind() {
-        Totals totals = SeedRunner.broad().run(1, SEEDS, result -> {});
+        Totals totals = SeedRunner.of(Mix.BROAD).run(1, SEEDS, result -> {});
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
@@ -46,7 +51,7 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void nothingGoesWrongWhereRoomIsTight() {
-        SeedRunner tight = new SeedRunner(Mix.TIGHT, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        SeedRunner tight = SeedRunner.of(Mix.TIGHT);
         assertThat(tight.run(1, TIGHT_SEEDS, result -> {}).failures()).isEmpty();
     }
 
@@ -54,7 +59,7 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void nothingGoesWrongWhereALearnerIsGoneForGood() {
-        SeedRunner full = new SeedRunner(Mix.FULL, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        SeedRunner full = SeedRunner.of(Mix.FULL);
         Totals totals = full.run(1, FULL_SEEDS, result -> {});
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.halted()).isZero();
@@ -66,8 +71,7 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void nothingGoesWrongWhereOtherLogsContinue() {
-        SeedRunner recoveries =
-                new SeedRunner(Mix.RECOVERIES, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        SeedRunner recoveries = SeedRunner.of(Mix.RECOVERIES);
         Totals totals = recoveries.run(1, RECOVERIES_SEEDS, result -> {});
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().recoveries).isGreaterThan(RECOVERIES_SEEDS);
@@ -77,8 +81,7 @@ class SimulationTests {
     /** Whatever the cluster accepts of operators who do everything at once, and err, is safe, and leaves it working. */
     @Test
     void nothingGoesWrongWhereAllOperationsMeet() {
-        SeedRunner operations =
-                new SeedRunner(Mix.OPERATIONS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        SeedRunner operations = SeedRunner.of(Mix.OPERATIONS);
         Totals totals = operations.run(1, OPERATIONS_SEEDS, result -> {});
         assertThat(totals.failures()).isEmpty();
         FaultCounters done = totals.faults();
@@ -90,8 +93,7 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void nothingGoesWrongWhereStoresOfLearnersFail() {
-        SeedRunner stores =
-                new SeedRunner(Mix.STORES, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        SeedRunner stores = SeedRunner.of(Mix.STORES);
         Totals totals = stores.run(1, STORES_SEEDS, result -> {});
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
@@ -108,8 +110,7 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void nothingGoesWrongWhereAppendsHaveConditions() {
-        SeedRunner streams =
-                new SeedRunner(Mix.STREAMS, Roles.GENUINE, Runtime.getRuntime().availableProcessors(), false);
+        SeedRunner streams = SeedRunner.of(Mix.STREAMS);
         Totals totals = streams.run(1, STREAMS_SEEDS, result -> {});
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
@@ -144,11 +145,16 @@ class SimulationTests {
     @Test
     @Tag("slow")
     void seedsThatOnceFailedPass() throws IOException {
-        lines("/seeds-that-once-failed.txt").parallelStream().forEach(line -> {
-            String[] words = line.split("\\s+", 3);
-            Options options = Options.draw(Long.parseLong(words[1]), Mix.valueOf(words[0]));
-            assertThat(Simulation.run(options).failure()).as(line).isNull();
-        });
+        Map<String, Future<Result>> runs = new LinkedHashMap<>();
+        try (ExecutorService executor = Executors.newFixedThreadPool(SeedRunner.defaultThreads())) {
+            for (String line : lines("/seeds-that-once-failed.txt")) {
+                String[] words = line.split("\\s+", 3);
+                Options options = Options.draw(Long.parseLong(words[1]), Mix.valueOf(words[0]));
+                runs.put(line, executor.submit(() -> Simulation.run(options)));
+            }
+        }
+        assertAll(runs.entrySet().stream()
+                .map(run -> () -> assertThat(run.getValue().get().failure()).as(run.getKey()).isNull()));
     }
 
     private static List<String> lines(String resource) throws IOException {
