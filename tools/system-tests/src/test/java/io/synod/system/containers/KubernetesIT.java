@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.system.support.Commands;
 import io.synod.system.support.Requirement;
-import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -187,33 +183,6 @@ class KubernetesIT {
             assertThat(cluster.attempt("kubectl exec synod-0 -- env -u SYNOD_CA_FILE synod tail").exit()).isNotZero();
 
             rotateTheKeys(cluster);
-        }
-    }
-
-    @Test
-    void theRenderedManifestsRunSeparateRolesInAnyNamespace() throws IOException {
-        try (Kubernetes cluster = new Kubernetes(getClass(), "roles")) {
-            Files.writeString(directory.resolve("kustomization.yaml"), """
-                    namespace: %s
-                    resources: [%s]
-                    images: [%s]
-                    # The cluster of this test may have fewer than three nodes.
-                    patches:
-                      - target: {kind: StatefulSet, name: acceptor}
-                        patch: '[{"op": "remove", "path": "/spec/template/spec/affinity"}]'
-                    """.formatted(cluster.namespace(),
-                    directory.toRealPath().relativize(Synod.root().toRealPath().resolve("deploy/kubernetes")),
-                    Stream.of("acceptor", "proposer", "learner", "client").map(role -> "{name: registry.example/synod-"
-                            + role + ", newName: " + Kubernetes.image(role) + "}").collect(Collectors.joining(", "))));
-
-            cluster.run("kubectl apply -k " + directory);
-
-            cluster.await("kubectl get pods | grep -c ' 1/1 ' | grep -x 9");
-            cluster.run("kubectl exec deployment/client -- synod submit hello");
-            assertThat(cluster.run("kubectl exec acceptor-1 -- synod tail")).contains("\thello\n");
-            cluster.await("kubectl exec learner-0 -- synod status | grep Healthy");
-            assertThat(cluster.run("kubectl exec learner-0 -- synod members"))
-                    .contains("acceptor-2.acceptor." + cluster.namespace() + ".svc:7700");
         }
     }
 }

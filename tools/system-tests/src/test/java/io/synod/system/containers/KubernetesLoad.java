@@ -50,15 +50,16 @@ final class KubernetesLoad implements AutoCloseable {
     /** Starts the application, with the files that the README tells applications to copy. */
     void start(Kubernetes cluster) {
         own.run("""
-                file() { command kubectl -n %s get "$1" -o go-template="{{index .data \\"$2\\" $3}}"; }
+                file() { command kubectl -n %1$s get "$1" -o go-template="{{index .data \\"$2\\" $3}}"; }
                 kubectl create secret generic synod \\
-                  --from-literal=cluster.properties="$(file configmap/synod-members cluster.properties)" \\
+                  --from-literal=cluster.properties="$(file configmap/synod-members cluster.properties |
+                    sed -E 's/([=,][a-z0-9-]+([.][a-z]+)?):/\\1.%1$s.svc.cluster.local:/g')" \\
                   --from-literal=client.keys="$(file secret/synod-client-keys client.keys '| base64decode')" \\
                   --from-literal=application.token="$(file secret/synod-application application.token \\
                     '| base64decode')" \\
                   --from-literal=trust='[ ! -e /tls/ca.crt ] || export SYNOD_CA_FILE=/tls/ca.crt' \\
                   --from-file=load=/dev/stdin << 'END'
-                %sEND
+                %2$sEND
                 """.formatted(cluster.namespace(), SCRIPT));
         own.await("kubectl get serviceaccount default");
         own.run("""
