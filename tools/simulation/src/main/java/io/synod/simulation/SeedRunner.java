@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 /** Runs many seeds, several at a time; each run is single-threaded and independent of the others. */
 public final class SeedRunner {
 
-    /** A run holds all disks of its cluster and all submitted values, which can be more than half of this. */
-    private static final long HEAP_BYTES_PER_RUN = 1L << 30;
+    /** A run holds all disks of its cluster and all submitted values, which takes about this much at worst. */
+    private static final long HEAP_BYTES_PER_RUN = 600L << 20;
 
     private final Mix mix;
     private final Roles roles;

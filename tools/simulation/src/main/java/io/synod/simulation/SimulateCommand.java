@@ -62,7 +62,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private Mix mix = Mix.BROAD;
 
     @Option(names = "--threads", paramLabel = "N",
-            description = "How many seeds run at a time (default: one for each processor, if each gets 1 GB of heap).")
+            description = "How many seeds run at a time (default: one for each processor, as far as the heap allows).")
     private int threads = SeedRunner.defaultThreads();
 
     @Option(names = "--keep-going", description = "Runs all seeds, even after one has failed.")

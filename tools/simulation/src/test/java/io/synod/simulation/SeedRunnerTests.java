@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SeedRunnerTests {
 
     @ParameterizedTest
-    @CsvSource({"2, 1024, 1", "2, 6000, 2", "16, 4000, 3", "4, 100, 1"})
+    @CsvSource({"2, 1024, 1", "2, 6000, 2", "16, 4000, 6", "4, 100, 1"})
     void onlyAsManySeedsRunAtATimeAsTheHeapHolds(int processors, long heapMegabytes, int threads) {
         assertThat(SeedRunner.threadsFor(processors, heapMegabytes << 20)).isEqualTo(threads);
     }
