@@ -10,8 +10,10 @@ import io.synod.role.MonotonicTime;
 import io.synod.role.ProposerChoice;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.function.Consumer;
 
 /**
  * Sends the entries of all relayed sessions to the leader, in the order of their arrival, until the log has them. After
@@ -32,6 +34,7 @@ final class RelaySender {
 
         private Bytes entries;
         private final Runnable onTooLarge;
+        private final Consumer<Parcel> onOverloaded;
 
         /** The number of the send that counts in the window; 0 while the parcel waits. */
         private long attempt;
@@ -39,9 +42,18 @@ final class RelaySender {
         private long moves;
         private long lastSentNanos;
 
-        private Parcel(Bytes entries, Runnable onTooLarge) {
+        /**
+         * @param onTooLarge runs if the leader allows smaller values than this learner
+         * @param onOverloaded runs if the leader had no room, once the parcel waits again
+         */
+        Parcel(Bytes entries, Runnable onTooLarge, Consumer<Parcel> onOverloaded) {
             this.entries = entries;
             this.onTooLarge = onTooLarge;
+            this.onOverloaded = onOverloaded;
+        }
+
+        Bytes entries() {
+            return entries;
         }
 
         @Override
@@ -77,12 +89,17 @@ final class RelaySender {
         this.proposers = proposers;
     }
 
-    /** @param onTooLarge runs if the leader allows smaller values than this learner */
-    Parcel add(Bytes entries, Runnable onTooLarge) {
-        Parcel parcel = new Parcel(entries, onTooLarge);
+    void add(Parcel parcel) {
         hasAdvanced |= waiting.isEmpty() && sent.isEmpty();
         waiting.add(parcel);
-        return parcel;
+    }
+
+    /** Puts parcels in the place of one that waits. */
+    void replace(Parcel whole, List<Parcel> parts) {
+        List<Parcel> before = List.copyOf(waiting);
+        waiting.clear();
+        before.forEach(one -> waiting.addAll(one.equals(whole) ? parts : List.of(one)));
+        remove(whole);
     }
 
     /** Stops sending entries, because the log has them or nobody waits for them. */
@@ -111,6 +128,9 @@ final class RelaySender {
             goBack();
             isRefused = true;
             dueNanos = nowNanos + REFUSED_NANOS;
+            if (refusal.reason() == SubmitRefused.Reason.OVERLOADED) {
+                parcel.onOverloaded.accept(parcel);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.synod.protocol.entry.ValueBlocks;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,17 @@ public final class RelayedBlock {
         // The gate's keys may be longer than the application's, and the loop cannot send more than one submit holds.
         boolean isTooLong = block.entries.length() > ProtocolLimits.BATCH_BYTES_MAX;
         return reader.isMalformed() || block.session == null || isTooLong ? null : block;
+    }
+
+    /** Returns a block for each of the {@link #entries} of a block. */
+    static List<RelayedBlock> split(Bytes checked) {
+        List<RelayedBlock> parts = new ArrayList<>();
+        EntryReader reader = new EntryReader(checked, Levels.OLDEST);
+        for (int start = 0; reader.next() != null; start = reader.position()) {
+            Bytes entry = checked.slice(start, reader.position() - start);
+            parts.add(Objects.requireNonNull(read(entry, Integer.MAX_VALUE, Gate.OPEN)));
+        }
+        return parts;
     }
 
     private boolean joins(SessionId named) {

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,8 @@ final class RelayedSession {
     }
 
     private void sendControl(EntryWriter entry) {
-        control = sender.add(entry.take(), () -> {});
+        control = new RelaySender.Parcel(entry.take(), () -> {}, unused -> {});
+        sender.add(control);
     }
 
     private void dropControl() {
@@ -140,9 +142,7 @@ final class RelayedSession {
         if (isPassed) {
             receivedEnd = block.end;
             keyed.addAll(block.keyed);
-            long largest = block.numberOfLargest;
-            pending.add(new Pending(sender.add(block.entries, () -> onTooLarge(largest)), block.end,
-                    block.receivedBytes()));
+            sender.add(addPending(block, block.receivedBytes(), this::split));
         } else {
             freedBytes += block.receivedBytes();
         }
@@ -150,6 +150,31 @@ final class RelayedSession {
         if (block.closes || !block.rejected.isEmpty()) {
             close();
         }
+    }
+
+    private RelaySender.Parcel addPending(RelayedBlock block, int receivedBytes,
+            Consumer<RelaySender.Parcel> onOverloaded) {
+        long largest = block.numberOfLargest;
+        RelaySender.Parcel parcel = new RelaySender.Parcel(block.entries, () -> onTooLarge(largest), onOverloaded);
+        pending.add(new Pending(parcel, block.end, receivedBytes));
+        return parcel;
+    }
+
+    /** Gives each entry a parcel of its own, because the leader's queue may be too small for all of them (rule L2). */
+    private void split(RelaySender.Parcel refused) {
+        List<RelaySender.Parcel> parts = new ArrayList<>();
+        List<Pending> before = List.copyOf(pending);
+        pending.clear();
+        for (Pending one : before) {
+            if (one.parcel.equals(refused)) {
+                for (RelayedBlock part : RelayedBlock.split(refused.entries())) {
+                    parts.add(addPending(part, part.end == one.end ? one.receivedBytes : 0, unused -> {}));
+                }
+            } else {
+                pending.add(one);
+            }
+        }
+        sender.replace(refused, parts);
     }
 
     private void onTooLarge(long largest) {

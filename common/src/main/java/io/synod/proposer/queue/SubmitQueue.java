@@ -219,10 +219,10 @@ public final class SubmitQueue {
         for (int i = 0; i < judged.size(); i++) {
             moreBytes += judged.get(i).bytes;
         }
-        // An empty queue takes a submit of any legal size. Otherwise a submit above the queue's limits could never get
-        // through.
+        // An empty queue takes one entry of any legal size, which could otherwise never get through. Several entries
+        // need no such exception, because their sender repeats them one by one.
         boolean fits = queue.size() + judged.size() <= limits.entriesMax() && bytes + moreBytes <= limits.bytesMax();
-        if (!fits && !queue.isEmpty()) {
+        if (!fits && queue.size() + judged.size() > 1) {
             return Reason.OVERLOADED;
         }
         for (int i = 0; i < judged.size(); i++) {

@@ -67,7 +67,11 @@ final class RelayHarness {
     }
 
     void decideSubmits() {
-        takeSubmits().forEach(submit -> learner.decide(learner.delivered() + 1, submit.entries()).round());
+        takeSubmits().forEach(this::decide);
+    }
+
+    void decide(Submit submit) {
+        learner.decide(learner.delivered() + 1, submit.entries()).round();
     }
 
     List<SessionReport.Event> takeEvents(long claim) {

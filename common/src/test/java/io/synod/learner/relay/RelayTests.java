@@ -118,6 +118,36 @@ class RelayTests {
     }
 
     @Test
+    void entriesThatFindNoRoomTogetherAreSentOneByOneAndInOrder() {
+        Bytes together = Batches.batch().values(session, 2, "b", "c").values(session, 4, "d").bytes();
+        List<Bytes> messages = List.of(values(1, "a"), together, values(5, "e"));
+        messages.forEach(message -> host.submit(owner, message));
+
+        List<Submit> again = afterNoRoomFor(host.takeSubmits().get(1));
+        assertThat(again).map(Submit::entries)
+                .containsExactly(values(1, "a"), values(2, "b", "c"), values(4, "d"), values(5, "e"));
+
+        again.subList(0, 2).forEach(host::decide);
+        List<Submit> rest = afterNoRoomFor(again.get(2));
+        assertThat(rest).map(Submit::entries).containsExactly(values(4, "d"), values(5, "e"));
+
+        rest.forEach(host::decide);
+        assertThat(host.learner.outputs(RelayOutput.Reported.class).stream()
+                .mapToLong(RelayOutput.Reported::freedBytes).sum())
+                .isEqualTo(messages.stream().mapToLong(Bytes::length).sum());
+        assertThat(host.takeEvents(owner)).containsExactly(new Placed(1, 1, 2, 0), new Placed(2, 2, 3, 0),
+                new Placed(4, 1, 4, 0), new Placed(5, 1, 5, 0));
+        assertThat(host.relay.nextDeadlineNanos()).isEqualTo(MonotonicTime.NO_DEADLINE);
+    }
+
+    private List<Submit> afterNoRoomFor(Submit refused) {
+        host.learner.from(host.learner.settings.layout().proposer(0), 9,
+                new SubmitRefused(refused.attempt(), SubmitRefused.Reason.OVERLOADED, 0))
+                .pass(50 * LearnerHarness.MILLIS);
+        return host.takeSubmits();
+    }
+
+    @Test
     void entriesThatOutgrowASubmitByTheKeysOfALimitedTokenAreNotRead() {
         EntryWriter entries = new EntryWriter(ProtocolLimits.VALUE_BYTES_MAX);
         for (int number = 1; number <= 1_024; number++) {

@@ -140,6 +140,19 @@ class SubmitTests {
     }
 
     @Test
+    void L2_anEmptyQueueExceedsItsBoundsOnlyForASingleEntry() {
+        SubmitQueue queue = new SubmitQueue(ProposerSettings.Batching.DEFAULT, new ProposerSettings.Queue(2, 500, 100));
+        Bytes large = block(SESSION, 2, 1, 500);
+        Bytes tooMany = new EntryWriter(100).encoded(block(1, 1)).encoded(block(2, 1)).encoded(block(3, 1)).take();
+        Bytes tooLong = new EntryWriter(100).encoded(block(1, 1)).encoded(large).take();
+
+        assertThat(queue.offer(1, tooMany, true, 0)).isEqualTo(Reason.OVERLOADED);
+        assertThat(queue.offer(1, tooLong, true, 0)).isEqualTo(Reason.OVERLOADED);
+        assertThat(queue.offer(1, large, true, 0)).isNull();
+        assertThat(queue.entries()).isOne();
+    }
+
+    @Test
     void L2_aFullQueueIsBoundedInBytesToo() {
         ProposerSettings settings = three().withQueue(new ProposerSettings.Queue(1_000, 1 << 20, 100));
         ProposerRig rig = ProposerRig.leader(settings);
