@@ -44,7 +44,7 @@ final class RelaySender {
 
         /**
          * @param onTooLarge runs if the leader allows smaller values than this learner
-         * @param onOverloaded runs if the leader had no room, once the parcel waits again
+         * @param onOverloaded runs if the leader may have had no room, once the parcel waits again
          */
         Parcel(Bytes entries, Runnable onTooLarge, Consumer<Parcel> onOverloaded) {
             this.entries = entries;
@@ -177,6 +177,10 @@ final class RelaySender {
         if (timedOut || movesSeen != proposers.moves()) {
             goBack();
             dueNanos = nowNanos + timeoutNanos;
+        }
+        // The refusal of a forwarded submit does not reach a learner.
+        if (timedOut && oldest.proposer != proposers.leader()) {
+            oldest.onOverloaded.accept(oldest);
         }
     }
 

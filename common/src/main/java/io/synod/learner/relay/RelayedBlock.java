@@ -12,6 +12,7 @@ import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,15 +86,19 @@ public final class RelayedBlock {
         return reader.isMalformed() || block.session == null || isTooLong ? null : block;
     }
 
-    /** Returns a block for each of the {@link #entries} of a block. */
-    static List<RelayedBlock> split(Bytes checked) {
-        List<RelayedBlock> parts = new ArrayList<>();
+    /** Returns a block for each half of the {@link #entries} of a block; no block if there is only one entry. */
+    static List<RelayedBlock> halvesOf(Bytes checked) {
+        List<Integer> ends = new ArrayList<>();
         EntryReader reader = new EntryReader(checked, Levels.OLDEST);
-        for (int start = 0; reader.next() != null; start = reader.position()) {
-            Bytes entry = checked.slice(start, reader.position() - start);
-            parts.add(Objects.requireNonNull(read(entry, Integer.MAX_VALUE, Gate.OPEN)));
+        while (reader.next() != null) {
+            ends.add(reader.position());
         }
-        return parts;
+        if (ends.size() < 2) {
+            return List.of();
+        }
+        int middle = ends.get(ends.size() / 2 - 1);
+        return Stream.of(checked.slice(0, middle), checked.slice(middle, checked.length() - middle))
+                .map(half -> Objects.requireNonNull(read(half, Integer.MAX_VALUE, Gate.OPEN))).toList();
     }
 
     private boolean joins(SessionId named) {

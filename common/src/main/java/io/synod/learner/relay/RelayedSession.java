@@ -20,7 +20,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +141,7 @@ final class RelayedSession {
         if (isPassed) {
             receivedEnd = block.end;
             keyed.addAll(block.keyed);
-            sender.add(addPending(block, block.receivedBytes(), this::split));
+            sender.add(addPending(block, block.receivedBytes()));
         } else {
             freedBytes += block.receivedBytes();
         }
@@ -152,29 +151,32 @@ final class RelayedSession {
         }
     }
 
-    private RelaySender.Parcel addPending(RelayedBlock block, int receivedBytes,
-            Consumer<RelaySender.Parcel> onOverloaded) {
+    private RelaySender.Parcel addPending(RelayedBlock block, int receivedBytes) {
         long largest = block.numberOfLargest;
-        RelaySender.Parcel parcel = new RelaySender.Parcel(block.entries, () -> onTooLarge(largest), onOverloaded);
+        RelaySender.Parcel parcel = new RelaySender.Parcel(block.entries, () -> onTooLarge(largest), this::halve);
         pending.add(new Pending(parcel, block.end, receivedBytes));
         return parcel;
     }
 
-    /** Gives each entry a parcel of its own, because the leader's queue may be too small for all of them (rule L2). */
-    private void split(RelaySender.Parcel refused) {
-        List<RelaySender.Parcel> parts = new ArrayList<>();
+    /**
+     * The leader's whole queue may be too small for a parcel (rule L2). A parcel for each entry would fit at once, but
+     * would flood a leader that is merely busy.
+     */
+    private void halve(RelaySender.Parcel whole) {
+        List<RelayedBlock> halves = RelayedBlock.halvesOf(whole.entries());
+        if (halves.isEmpty()) {
+            return;
+        }
         List<Pending> before = List.copyOf(pending);
         pending.clear();
         for (Pending one : before) {
-            if (one.parcel.equals(refused)) {
-                for (RelayedBlock part : RelayedBlock.split(refused.entries())) {
-                    parts.add(addPending(part, part.end == one.end ? one.receivedBytes : 0, unused -> {}));
-                }
+            if (one.parcel.equals(whole)) {
+                sender.replace(whole,
+                        List.of(addPending(halves.getFirst(), 0), addPending(halves.getLast(), one.receivedBytes)));
             } else {
                 pending.add(one);
             }
         }
-        sender.replace(refused, parts);
     }
 
     private void onTooLarge(long largest) {

@@ -220,7 +220,7 @@ public final class SubmitQueue {
             moreBytes += judged.get(i).bytes;
         }
         // An empty queue takes one entry of any legal size, which could otherwise never get through. Several entries
-        // need no such exception, because their sender repeats them one by one.
+        // need no such exception, because their sender repeats them in smaller submits.
         boolean fits = queue.size() + judged.size() <= limits.entriesMax() && bytes + moreBytes <= limits.bytesMax();
         if (!fits && queue.size() + judged.size() > 1) {
             return Reason.OVERLOADED;

@@ -12,7 +12,7 @@ public record SubmitRefused(long attempt, Reason reason, int leaderId) implement
 
     /** Why a submit was refused. */
     public enum Reason {
-        /** The proposer's queue is full, or the acceptors are full. */
+        /** The proposer's queue has no room for all entries, or the acceptors are full. */
         OVERLOADED,
         /** Nobody leads at present. */
         NO_LEADER,

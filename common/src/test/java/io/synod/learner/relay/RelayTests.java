@@ -18,6 +18,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.Submit;
 import io.synod.protocol.message.SubmitRefused;
 import io.synod.role.MonotonicTime;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the seeds of the simulation do not reach, since their applications follow the protocol. */
 class RelayTests {
@@ -118,7 +121,7 @@ class RelayTests {
     }
 
     @Test
-    void entriesThatFindNoRoomTogetherAreSentOneByOneAndInOrder() {
+    void entriesThatFindNoRoomTogetherAreSentApartAndInOrder() {
         Bytes together = Batches.batch().values(session, 2, "b", "c").values(session, 4, "d").bytes();
         List<Bytes> messages = List.of(values(1, "a"), together, values(5, "e"));
         messages.forEach(message -> host.submit(owner, message));
@@ -138,6 +141,36 @@ class RelayTests {
         assertThat(host.takeEvents(owner)).containsExactly(new Placed(1, 1, 2, 0), new Placed(2, 2, 3, 0),
                 new Placed(4, 1, 4, 0), new Placed(5, 1, 5, 0));
         assertThat(host.relay.nextDeadlineNanos()).isEqualTo(MonotonicTime.NO_DEADLINE);
+    }
+
+    @Test
+    void aLeaderThatStaysFullGetsFewSubmits() {
+        EntryWriter entries = new EntryWriter(64);
+        for (int number = 1; number <= 256; number++) {
+            entries.encoded(values(number, "a"));
+        }
+        host.submit(owner, entries.take());
+
+        List<Submit> submits = host.takeSubmits();
+        for (int refusals = 0; refusals < 20; refusals++) {
+            submits = afterNoRoomFor(submits.getFirst());
+        }
+
+        assertThat(submits).map(Submit::entries).hasSize(9).startsWith(values(1, "a"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTimeoutSplitsEntriesUnlessTheLeaderCouldHaveRefusedThem(boolean wentToTheLeader) {
+        if (wentToTheLeader) {
+            host.learner.from(host.learner.settings.layout().proposer(0), 9, new LeaderHint(0));
+        }
+        host.submit(owner, Batches.batch().values(session, 1, "a").values(session, 2, "b").bytes());
+        assertThat(host.takeSubmits()).hasSize(1);
+
+        host.learner.pass(150 * LearnerHarness.MILLIS);
+
+        assertThat(host.takeSubmits()).hasSize(wentToTheLeader ? 1 : 2);
     }
 
     private List<Submit> afterNoRoomFor(Submit refused) {
