@@ -5,6 +5,7 @@ import io.synod.client.pacing.ResendTimeout;
 import io.synod.client.pacing.ResendTimer;
 import io.synod.client.pacing.SendWindow;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.ValueBlocks;
 import io.synod.role.Effects;
 import io.synod.role.ProposerChoice;
 import java.util.ArrayList;
@@ -211,12 +212,13 @@ final class BlockSender {
     private void sendNew(SessionId session, int sessionWindow, int onTheWay, int blockBytesMax, long nowNanos,
             Effects effects) {
         int valuesRoom = Math.min(window.values() - onTheWay, sessionWindow - outstanding.sealedValues());
+        int entryBytesMax = Math.min(blockBytesMax, ValueBlocks.bytesMax(settings.valueBytesMax()));
         while (valuesRoom > 0 && outstanding.waitingValues() > 0) {
             long bytesRoom = settings.windowBytes() - outstanding.sealedBytes();
             if (bytesRoom <= 0 || outstanding.isKeyedNext() && outstanding.blocks().size() >= locator.room()) {
                 break;
             }
-            Block block = outstanding.seal(session, valuesRoom, Math.min(bytesRoom, blockBytesMax));
+            Block block = outstanding.seal(session, valuesRoom, Math.min(bytesRoom, entryBytesMax));
             valuesRoom -= block.count;
             if (gatheredBytes + block.entries.length() > blockBytesMax || gathered.size() == BLOCKS_A_MESSAGE_MAX) {
                 sendGathered(nowNanos, effects);

@@ -96,6 +96,17 @@ class ClientPaperTests {
     }
 
     @Test
+    void aBlockOfSeveralValuesFitsTheSmallestQueue() {
+        ScriptedCluster small = ScriptedCluster.open(SETTINGS.withValueBytesMax(2_000));
+        small.submit(0, Collections.nCopies(3, bytes(900)));
+
+        small.refuse(small.takeOne(), Reason.OVERLOADED);
+        small.pass(2);
+
+        assertThat(small.takeSent()).extracting(sent -> sent.values().count()).containsExactly(2, 1);
+    }
+
+    @Test
     void keepsNoBytesOfWhatIsDelivered() {
         OutstandingValues outstanding =
                 new OutstandingValues(0, new ClientRules(), new ClientCounters(), new ResendTimeout(1, 1));

@@ -129,10 +129,20 @@ public final class RelayedBlock {
             denseFrom = values.firstNumber() == end ? denseFrom : values.firstNumber();
             end = values.firstNumber() + count;
             if (key == null) {
-                passed.values(ValueBlocks.cut(values, 0, count));
+                writeInBlocks(ValueBlocks.cut(values, 0, count), ValueBlocks.bytesMax(valueBytesMax), passed);
             }
         }
         return true;
+    }
+
+    private static void writeInBlocks(LogEntry.Values values, int bytesMax, EntryWriter passed) {
+        LogEntry.Values rest = values;
+        while (rest.count() > 1 && EntryWriter.VALUES_OVERHEAD_BYTES + rest.body().length() > bytesMax) {
+            int count = ValueBlocks.countWithin(rest, bytesMax);
+            passed.values(ValueBlocks.cut(rest, 0, count));
+            rest = ValueBlocks.cut(rest, count, rest.count());
+        }
+        passed.values(rest);
     }
 
     private void check(long number, Bytes value, boolean hasKey, int valueBytesMax, Gate gate) {

@@ -44,6 +44,14 @@ public final class ValueBlocks {
     }
 
     /**
+     * Returns the size up to which a sender puts several values into one block. A block is never repeated in parts, and
+     * the leader's queue may be as small as the largest value (rule L2). Below 1 KiB, headers would cost too much.
+     */
+    public static int bytesMax(int valueBytesMax) {
+        return Math.max(valueBytesMax, 1 << 10);
+    }
+
+    /**
      * Returns how many values from the start of a block fit into an entry of {@code bytesMax} bytes. The result is at
      * least 1, even if the first value is too large.
      */

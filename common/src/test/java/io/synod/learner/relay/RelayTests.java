@@ -144,6 +144,17 @@ class RelayTests {
     }
 
     @Test
+    void aBlockOfSeveralValuesFitsTheSmallestQueue() {
+        String value = "v".repeat(900);
+
+        RelayedBlock block = RelayedBlock.read(values(1, value, value, value), 2_000, RelayedBlock.Gate.OPEN);
+
+        assertThat(block).isNotNull();
+        assertThat(block.entries)
+                .isEqualTo(Batches.batch().values(session, 1, value, value).values(session, 3, value).bytes());
+    }
+
+    @Test
     void aLeaderThatStaysFullGetsFewSubmits() {
         EntryWriter entries = new EntryWriter(64);
         for (int number = 1; number <= 256; number++) {
