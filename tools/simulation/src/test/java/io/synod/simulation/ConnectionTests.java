@@ -48,6 +48,7 @@ class ConnectionTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("long")
     void aMutantIsCaught(String name, String caller, String method, String failure)
             throws IOException, ClassNotFoundException {
         Options caught;
@@ -61,6 +62,7 @@ class ConnectionTests {
     }
 
     @Test
+    @Tag("long")
     void aLaneThatRefusesARejectedValueAtOnceIsCaught() {
         Roles mutant = new Roles() {
             @Override

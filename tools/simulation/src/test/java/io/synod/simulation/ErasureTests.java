@@ -62,6 +62,7 @@ class ErasureTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("long")
     void aMutantIsCaught(String name, String failure, Roles mutant) {
         var _ = Mutants.requireCaught(name, mutant, Mutants.runs(Mix.ERASURES, MUTANT_SEEDS_MAX), failure);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random seeds catch the learners that lose replicated objects or values, each by the rule that it breaks. */
-@Tag("slow")
+@Tag("long")
 class KeepingMutantTests {
 
     private static final int SEEDS_MAX = 100;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random seeds notice when a call is taken out of the product's learner service, which shows that they run it. */
-@Tag("slow")
+@Tag("long")
 @Isolated("a mutant changes a class for the whole JVM")
 class ServiceMutantTests {
 

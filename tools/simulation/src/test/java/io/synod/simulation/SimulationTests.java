@@ -143,7 +143,7 @@ class SimulationTests {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void seedsThatOnceFailedPass() throws IOException {
         Map<String, Future<Result>> runs = new LinkedHashMap<>();
         try (ExecutorService executor = Executors.newFixedThreadPool(SeedRunner.defaultThreads())) {

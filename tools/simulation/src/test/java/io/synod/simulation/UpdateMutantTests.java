@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random seeds notice when a shortcut of reads or updates lacks its safeguard (rules M12, T16 and T17). */
-@Tag("slow")
+@Tag("long")
 @Isolated("a mutant changes a class for the whole JVM")
 class UpdateMutantTests {
 

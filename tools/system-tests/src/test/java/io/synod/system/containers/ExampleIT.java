@@ -18,7 +18,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The example of {@code library/testing/README.md}: what the test of an application may look like. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag(Tags.CONTAINERS)
-@Tag(Tags.SLOW)
 @Isolated("building images takes the processors")
 class ExampleIT {
 
