@@ -93,6 +93,7 @@ class ApplicationTests {
     }
 
     @Test
+    @Tag("long")
     void aCopyThatAsksOnlyOneLearnerIsCaught() {
         requireCaught("asks only one learner", ASKS_ONE_LEARNER,
                 runs(Mix.BROAD, ApplicationTests::hasTwoDisks).limit(100),
@@ -101,6 +102,7 @@ class ApplicationTests {
 
     /** Few of these runs catch the mutant, so the search begins near one that does. */
     @Test
+    @Tag("long")
     void aLockTableThatTakesAnOldTimeForThePresentIsCaught() {
         requireCaught("takes an old time for the present", TAKES_AN_OLD_TIME,
                 runs(Mix.BROAD, run -> run.seed() > 2_000 && canLoseItsTime(run)).limit(300), "still holds");
