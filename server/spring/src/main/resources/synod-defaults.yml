@@ -11,7 +11,8 @@ server:
     threads:
       max: 16
       min-spare: 2
-    accept-count: 64
+    # The applications of a failed member all connect at once, and the kernel delays or resets those beyond this backlog.
+    accept-count: 4096
     # A connection that is idle costs little; how many may read the log has a bound of its own.
     # There are fewer where the process may open few files.
     max-connections: ${synod.http-connections-max:8192}

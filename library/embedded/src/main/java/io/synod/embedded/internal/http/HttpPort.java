@@ -50,7 +50,9 @@ public final class HttpPort implements AutoCloseable {
      * connections get virtual threads, so that a crowd of callers cannot use up the threads of the process.
      */
     private static final int PLATFORM_THREADS_MAX = 256;
-    private static final int BACKLOG = 64;
+
+    /** The applications of a failed member all connect at once, and the kernel delays or resets those beyond this. */
+    private static final int BACKLOG = 4_096;
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 

@@ -1,6 +1,9 @@
 package io.synod.system.library.embedded;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.synod.system.support.Await;
+import io.synod.system.support.Commands;
 import io.synod.system.support.Http;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -122,6 +126,12 @@ final class KeyValueMembers implements AutoCloseable {
     void kill(int... ids) {
         IntStream.of(ids).mapToObj(running::remove).map(Process::destroyForcibly).toList()
                 .forEach(process -> process.onExit().join());
+    }
+
+    /** Sends a signal, such as {@code STOP}, to a member that runs. */
+    void signal(int id, String signal) {
+        String pid = String.valueOf(Objects.requireNonNull(running.get(id)).pid());
+        assertThat(Commands.run(CALL_MAX, List.of("kill", "-" + signal, pid)).exit()).isZero();
     }
 
     /** Calls the store at a member; any thread may. */
