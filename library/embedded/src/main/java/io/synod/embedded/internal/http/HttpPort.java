@@ -51,7 +51,7 @@ public final class HttpPort implements AutoCloseable {
      */
     private static final int PLATFORM_THREADS_MAX = 256;
 
-    /** The applications of a failed member all connect at once, and the kernel delays or resets those beyond this. */
+    /** After a failover many applications connect at once, and the kernel may reset connections beyond the backlog. */
     private static final int BACKLOG = 4_096;
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
