@@ -19,9 +19,10 @@ public interface ConsumerCall {
      * What a learner knows about the consumer. It has all that was delivered anywhere before the call came.
      *
      * @param isLeased whether the consumer has an owner whose lease may still last
+     * @param awaitsReset whether a move backwards has just ended an epoch, and its next attempt has not come yet
      * @param consumerCount how many consumers the log has
      */
-    record Seen(ConsumerState state, boolean isLeased, int consumerCount) {
+    record Seen(ConsumerState state, boolean isLeased, boolean awaitsReset, int consumerCount) {
 
         boolean lacksRoom() {
             return !state.exists() && consumerCount >= StreamLimits.CONSUMERS_MAX;

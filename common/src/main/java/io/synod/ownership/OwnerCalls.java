@@ -8,15 +8,15 @@ import io.synod.protocol.stream.StreamLimits;
 import io.synod.role.Deterministic;
 import org.jspecify.annotations.Nullable;
 
-/** The calls by which a process gets, keeps and gives up a consumer (rules W1, W3 and W6). */
+/** The calls by which a process gets, keeps and gives up a consumer (rules W1, W3, W5 and W6). */
 @Deterministic
 public final class OwnerCalls {
 
     private OwnerCalls() {}
 
     /**
-     * Gives the consumer to an owner, unless another owner's lease lasts. The present owner gets its epoch again,
-     * unless it asks for another length of the lease.
+     * Gives the consumer to an owner, unless another owner's lease lasts or a reset is under way. The present owner
+     * gets its epoch again, unless it asks for another length of the lease.
      *
      * @param call a random number
      */
@@ -26,6 +26,10 @@ public final class OwnerCalls {
             ConsumerState.Owner owner = state.owner();
             if (owner != null && !owner.name().equals(name) && seen.isLeased()) {
                 return seen.refusal(Refusal.OWNED, "is owned by " + owner.name());
+            }
+            // A call that has written may hold the lease already, and a refused client would not release it.
+            if (seen.awaitsReset() && !hasWritten) {
+                return seen.refusal(Refusal.OWNED, "is being reset");
             }
             if (seen.lacksRoom()) {
                 return seen.noRoom();

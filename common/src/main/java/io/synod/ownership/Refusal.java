@@ -2,7 +2,7 @@ package io.synod.ownership;
 
 /** Why a call about a consumer is refused. */
 public enum Refusal {
-    /** Another owner's lease lasts. */
+    /** Another owner's lease lasts, or a reset is under way. */
     OWNED,
     /** The caller's epoch has ended. */
     FENCED,

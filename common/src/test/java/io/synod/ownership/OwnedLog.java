@@ -93,8 +93,8 @@ final class OwnedLog {
     }
 
     ConsumerCall.Step step(ConsumerCall call, boolean hasWritten) {
-        return call.next(new ConsumerCall.Seen(seen(), leases.isLeased(seen(), nowNanos), state.consumerCount()),
-                hasWritten);
+        return call.next(new ConsumerCall.Seen(seen(), leases.isLeased(seen(), nowNanos),
+                leases.awaitsReset(seen(), nowNanos), state.consumerCount()), hasWritten);
     }
 
     /** Returns what a call submits next. */

@@ -233,6 +233,48 @@ class OwnershipRulesTests {
     }
 
     @Test
+    void w5ClaimsWaitForTheNextAttemptOfAMoveBackwards() {
+        long epoch = log.claim("a");
+        log.move(at(2), epoch);
+        log.pass(0);
+        assertThat(log.move(at(1), 0)).isFalse();
+        assertThat(log.run(log.claimBy("a"))).isEqualTo(Refusal.OWNED);
+        log.succeed(OwnerCalls.release("a", epoch, null));
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
+
+        assertThat(log.move(at(1), 0)).isTrue();
+        log.claim("b");
+        assertThat(log.seen().origin()).isEqualTo(at(1));
+    }
+
+    @Test
+    void w5ClaimsWaitOnlyASecondForAnAttemptThatNeverComes() {
+        log.move(at(2), log.claim("a"));
+        for (int round = 0; round < 2; round++) {
+            log.pass(0);
+            assertThat(log.move(at(1), 0)).isFalse();
+            log.pass(900);
+            log.decide(new ConsumerCommand("other", new ConsumerCommand.Reset()).toAppend(List.of()));
+            log.pass(0);
+            assertThat(log.run(log.claimBy("a"))).isEqualTo(Refusal.OWNED);
+            log.pass(0);
+            log.claim("a");
+        }
+        assertThat(log.seen().position()).isEqualTo(at(2));
+    }
+
+    @Test
+    void w5AMoveBackwardsEndsAnEpochWhoseFenceHasNotCome() {
+        log.move(at(2), log.claim("a"));
+        log.pass(LEASE_MILLIS);
+        log.decide(log.submitted(log.claimBy("b"), false));
+
+        assertThat(log.move(at(1), 0)).isFalse();
+        log.succeed(OwnerCalls.expire());
+        assertThat(log.move(at(1), 0)).isTrue();
+    }
+
+    @Test
     void w6ASkipPassesOnlyTheValueAtWhichTheConsumerIsStuck() {
         long epoch = log.claim("a");
         long generation = log.seen().generation();

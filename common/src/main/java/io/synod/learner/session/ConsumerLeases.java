@@ -11,23 +11,32 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A round reads the clock before it reads the socket, and the process may pause in between. So a renewal gets the
  * time of the round after the one that has found it.
+ *
+ * <p>A client whose move backwards has ended an epoch keeps claims off as an owner does, but only briefly (rule W5).
  */
 public final class ConsumerLeases {
 
     /** A search visits every owner, so it is not made for each of many renewals. */
     private static final long SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** This time suffices for a distant client's question and its next attempt. */
+    private static final long RESET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private record Noticed(ConsumerState.Owner owner, long nanos) {}
 
+    private record Reset(String consumer, long epoch) {}
+
+    /** When this learner has noticed each reset that the table awaits. */
+    private Map<Reset, Long> resets = new LinkedHashMap<>();
     private Map<String, Noticed> noticed = new LinkedHashMap<>();
     private @Nullable OwnershipTable searched;
-    private long searchedCommands;
+    private long searchedChanges;
     private long searchedNanos;
 
     /** The owners that the last search has found; null once they have a time. */
     private @Nullable Map<String, ConsumerState.Owner> found;
 
-    /** Notices the renewals that were delivered since the last search. */
+    /** Notices the renewals and the failed moves backwards that were delivered since the last search. */
     @SuppressWarnings("ReferenceEquality") // a snapshot replaces the table
     public void onRound(@Nullable StreamTable streams, long nowNanos) {
         if (found != null && nowNanos != searchedNanos) {
@@ -38,13 +47,29 @@ public final class ConsumerLeases {
         }
         OwnershipTable table = streams == null ? null : streams.ownerships();
         if (table != null && (table != searched
-                || table.commands() != searchedCommands && nowNanos - searchedNanos >= SEARCH_NANOS)) {
+                || table.changes() != searchedChanges && nowNanos - searchedNanos >= SEARCH_NANOS)) {
             found = new LinkedHashMap<>();
             table.forEachOwner(found::put);
+            noticeResets(table, nowNanos);
             searched = table;
-            searchedCommands = table.commands();
+            searchedChanges = table.changes();
             searchedNanos = nowNanos;
         }
+    }
+
+    private void noticeResets(OwnershipTable table, long nowNanos) {
+        Map<Reset, Long> timed = new LinkedHashMap<>();
+        table.forEachAwaitedReset((consumer, epoch) -> {
+            Reset reset = new Reset(consumer, epoch);
+            timed.put(reset, resets.getOrDefault(reset, nowNanos));
+        });
+        resets = timed;
+    }
+
+    /** Returns whether claims still wait for the next attempt of a move backwards. */
+    public boolean awaitsReset(ConsumerState consumer, long nowNanos) {
+        return searched != null && searched.awaitsReset(consumer.name())
+                && nowNanos - resets.getOrDefault(new Reset(consumer.name(), consumer.epoch()), nowNanos) < RESET_NANOS;
     }
 
     /** Returns whether a consumer has an owner whose lease may still last. */

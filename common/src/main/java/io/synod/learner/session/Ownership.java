@@ -28,6 +28,9 @@ final class Ownership {
     ConsumerState.@Nullable Owner owner;
     ConsumerState.@Nullable Failure failure;
 
+    /** Whether a failed move backwards has begun the epoch. That only delays claims, so a snapshot leaves it out. */
+    boolean awaitsReset;
+
     Ownership(LogPosition position) {
         this.position = position;
         this.origin = position;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The owners, epochs, failures and parked values of consumers (rules W1 to W7). The table depends only on the log from
@@ -26,7 +27,7 @@ public final class OwnershipTable {
     /** The highest epoch of an entry that was dropped. */
     private long floor;
     private int parkedCount;
-    private long commands;
+    private long changes;
 
     /** Returns the state of a consumer whose entry in the {@link StreamTable} is given. */
     ConsumerState stateOf(ConsumerPosition stored) {
@@ -40,9 +41,24 @@ public final class OwnershipTable {
         return entry == null ? 0 : entry.epoch;
     }
 
-    /** Returns how many commands this object has applied. */
-    long commands() {
-        return commands;
+    /** Returns a count that rises whenever this object changes a lease, or begins to await a reset. */
+    long changes() {
+        return changes;
+    }
+
+    /** Returns whether a failed move backwards has begun the consumer's present epoch. */
+    boolean awaitsReset(String consumer) {
+        Ownership entry = entries.get(consumer);
+        return entry != null && entry.awaitsReset;
+    }
+
+    /** Visits the name and the epoch of each consumer that {@link #awaitsReset}. */
+    void forEachAwaitedReset(ObjLongConsumer<String> action) {
+        entries.forEach((name, entry) -> {
+            if (entry.awaitsReset) {
+                action.accept(name, entry.epoch);
+            }
+        });
     }
 
     void forEachOwner(BiConsumer<String, ConsumerState.Owner> action) {
@@ -73,7 +89,7 @@ public final class OwnershipTable {
             }
         }
         if (command != null) {
-            commands++;
+            changes++;
             apply(entryOf(command.consumer(), positions.apply(command.consumer())), command.change(), millis);
         }
     }
@@ -127,9 +143,11 @@ public final class OwnershipTable {
     void onFailed(AtomicAppend append, long millis) {
         for (AtomicAppend.Move move : append.moves()) {
             Ownership entry = entries.get(move.consumer());
-            if (entry != null && entry.isOwnedAt(entry.fence) && !move.hasEpoch() && move.from().equals(entry.position)
-                    && move.to().isBefore(move.from())) {
+            if (entry != null && entry.fence != 0 && entry.isOwnedAt(entry.epoch)
+                    && move.setsBackFrom(entry.position)) {
                 raiseEpoch(entry, millis);
+                entry.awaitsReset = true;
+                changes++;
             }
         }
     }
@@ -166,6 +184,7 @@ public final class OwnershipTable {
     private void raiseEpoch(Ownership entry, long millis) {
         entry.epoch = Math.max(Math.max(entry.epoch, floor) + 1, Math.min(millis, FencedMoves.EPOCH_MAX / 2));
         entry.revision++;
+        entry.awaitsReset = false;
     }
 
     private void park(Ownership entry, ConsumerCommand.Park park, long millis) {

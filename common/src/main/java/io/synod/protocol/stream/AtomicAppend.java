@@ -77,6 +77,11 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         public boolean hasEpoch() {
             return fromEpoch != 0 || toEpoch != 0;
         }
+
+        /** Returns whether this move resets a consumer that is at a position, whoever owns it (rule W5). */
+        public boolean setsBackFrom(LogPosition position) {
+            return !hasEpoch() && from.equals(position) && to.isBefore(from);
+        }
     }
 
     /**

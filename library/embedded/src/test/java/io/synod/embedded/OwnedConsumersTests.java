@@ -16,10 +16,17 @@ import io.synod.RefusedException;
 import io.synod.StreamEntry;
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.http.JsonObject;
+import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
+import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -234,6 +241,45 @@ class OwnedConsumersTests {
         assertThatThrownBy(() -> consumer(synod).reset(new Position("0000000000000001", 2, 0)))
                 .isInstanceOf(LogGoneException.class);
         assertThat(consumer(synod).position()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMoveBackwardsResetsAConsumerWhoseOwnerClaimsAgainAtOnce(Way way) throws Exception {
+        Position a = append("a");
+        Synod script = connect(way);
+        LogConsumer<String> consumer = consumer(connect(Way.EMBEDDED));
+        ConsumerClaim<String> claim = kept(consumer.claim());
+        for (int round = 0; round < 10; round++) {
+            claim.move(a.next());
+            CompletableFuture<Position> moved =
+                    script.log(Codec.TEXT).append(Append.<String>empty().moving(name, a.next(), a));
+            ConsumerClaim<String> former = claim;
+            assertThatThrownBy(() -> former.follow(a.next()).poll(SOON)).isInstanceOf(ConflictException.class);
+            former.close();
+            claim = kept(consumer.claim());
+
+            assertThat(moved).succeedsWithin(SOON);
+            assertThat(claim.generation()).isGreaterThan(former.epoch());
+            assertThat(claim.origin()).isEqualTo(a);
+        }
+    }
+
+    @Test
+    void aQuestionAboutAMoveBackwardsFindsNoConflictWithANewOwner() throws Exception {
+        Position a = append("a");
+        kept(consumer(connect(Way.EMBEDDED)).claim()).move(a);
+        LogPosition at = new LogPosition(a.instance(), a.index());
+        ServiceCalls calls = new ServiceCalls(directory.resolve("all"), null);
+        open.add(calls::closeClient);
+        HttpStreamCalls learner = new HttpStreamCalls(calls, new PeerAddress("127.0.0.1", members.httpPort(0)));
+
+        for (LogPosition target : List.of(LogPosition.atStartOf(1), LogPosition.NOWHERE)) {
+            AppendFindings findings = learner.check(LogId.parse(a.log()),
+                    new AtomicAppend(false, List.of(), List.of(new AtomicAppend.Move(name, at, target)), List.of()));
+            assertThat(findings.consumers()).containsExactly(at);
+            assertThat(findings.fences()).containsExactly(0L);
+        }
     }
 
     @ParameterizedTest

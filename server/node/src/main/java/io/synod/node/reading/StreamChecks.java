@@ -147,7 +147,7 @@ public final class StreamChecks {
         return consumers.ask(state -> new AppendFindings(own, conditions,
                 append.moves().stream().map(move -> found(move, state.consumer(move.consumer()))).toList(),
                 state.consumerCount(),
-                append.moves().stream().map(move -> state.consumer(move.consumer()).fence()).toList()));
+                append.moves().stream().map(move -> fenceAgainst(move, state.consumer(move.consumer()))).toList()));
     }
 
     /** A move from nowhere to nowhere is how a client asks for a position, and that question gets the true one. */
@@ -157,7 +157,12 @@ public final class StreamChecks {
 
     private static LogPosition found(AtomicAppend.Move move, ConsumerState consumer) {
         boolean lacksOnlyTheEpoch = !move.hasEpoch() && !isQuestion(move) && consumer.position().equals(move.from());
-        return FencedMoves.stamp(lacksOnlyTheEpoch ? consumer.fence() : 0, consumer.position());
+        return FencedMoves.stamp(lacksOnlyTheEpoch ? fenceAgainst(move, consumer) : 0, consumer.position());
+    }
+
+    /** A new owner may have come since a move backwards failed. The next attempt ends that owner's epoch (rule W5). */
+    private static long fenceAgainst(AtomicAppend.Move move, ConsumerState consumer) {
+        return move.setsBackFrom(consumer.position()) ? 0 : consumer.fence();
     }
 
     /**

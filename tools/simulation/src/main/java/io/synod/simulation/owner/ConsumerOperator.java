@@ -70,6 +70,8 @@ final class ConsumerOperator implements Application {
                     if (outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
                         consumer.count("a script", "set back");
                         succeeded.run();
+                    } else if (outcome instanceof AppendOutcome.Conflicting refused) {
+                        refused.conflicts().forEach(consumer.check::notSetBack);
                     }
                 });
     }

@@ -19,6 +19,7 @@ import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
+import io.synod.submission.outcome.AppendOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -131,6 +132,11 @@ public final class OwnershipCheck implements ClusterListener {
     void granted(String owner, ConsumerView answer) {
         checks.that(!isPresent(answer.log()) || reference.hasGranted(owner, answer.epoch()), "W2",
                 "%s is granted %s, whose claim or fence the log lacks", owner, answer);
+    }
+
+    void notSetBack(AppendOutcome.Conflict conflict) {
+        checks.that(!conflict.actual().equals(conflict.expected()), "W5",
+                "a move backwards from the consumer's position ends with %s", conflict);
     }
 
     void read(long epoch, Reads.Page page) {

@@ -75,7 +75,7 @@ final class ReferenceOwner {
         millis = logMillis;
         nowNanos = decidedNanos;
         if (!holds) {
-            if (isOwnedAt(fence) && append.moves().stream().anyMatch(move -> move.to().isBefore(position)
+            if (fence != 0 && isOwnedAt(epoch) && append.moves().stream().anyMatch(move -> move.to().isBefore(position)
                     && move.equals(new AtomicAppend.Move(name, position, move.to())))) {
                 raiseEpoch();
             }

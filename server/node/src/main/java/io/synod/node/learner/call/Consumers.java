@@ -62,7 +62,7 @@ public final class Consumers {
 
     private ConsumerCall.Seen seen(ConsumerState state, long nowNanos) {
         return new ConsumerCall.Seen(state, learner.leases().isLeased(state, nowNanos),
-                learner.logState().consumerCount());
+                learner.leases().awaitsReset(state, nowNanos), learner.logState().consumerCount());
     }
 
     /**
