@@ -2,15 +2,18 @@ package io.synod.system.library.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.system.support.Tags;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +33,12 @@ class ConnectionBurstIT {
 
     @TempDir
     private Path directory;
+
+    @BeforeAll
+    static void requireALongBacklog() throws IOException {
+        int backlogMax = Integer.parseInt(Files.readAllLines(Path.of("/proc/sys/net/core/somaxconn")).getFirst());
+        assumeTrue(backlogMax >= CONNECTIONS, "net.core.somaxconn cuts every backlog to " + backlogMax);
+    }
 
     @Test
     void aServiceAnswersEveryConnection() throws IOException {
