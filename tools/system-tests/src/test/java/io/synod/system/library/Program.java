@@ -81,7 +81,7 @@ public final class Program implements AutoCloseable {
     }
 
     void signal(String name) {
-        assertThat(Commands.run(SOON, List.of("kill", "-" + name, String.valueOf(process.pid()))).exit()).isZero();
+        Commands.signal(process.pid(), name);
     }
 
     /** Kills the program, if it still runs. */

@@ -48,6 +48,14 @@ public final class Commands {
         }
     }
 
+    /** Sends a process a signal, which is named as in {@code STOP}. */
+    public static void signal(long pid, String signal) {
+        Ended kill = run(Duration.ofMinutes(1), List.of("kill", "-" + signal, String.valueOf(pid)));
+        if (kill.exit != 0) {
+            throw new AssertionError("cannot send " + signal + " to process " + pid + ": " + kill.output);
+        }
+    }
+
     private static String text(Path output) throws IOException {
         String text = Files.readString(output, StandardCharsets.UTF_8);
         Files.delete(output);

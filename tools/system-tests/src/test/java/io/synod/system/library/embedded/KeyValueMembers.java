@@ -1,7 +1,5 @@
 package io.synod.system.library.embedded;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
 import io.synod.system.support.Http;
@@ -130,8 +128,7 @@ final class KeyValueMembers implements AutoCloseable {
 
     /** Sends a signal, such as {@code STOP}, to a member that runs. */
     void signal(int id, String signal) {
-        String pid = String.valueOf(Objects.requireNonNull(running.get(id)).pid());
-        assertThat(Commands.run(CALL_MAX, List.of("kill", "-" + signal, pid)).exit()).isZero();
+        Commands.signal(Objects.requireNonNull(running.get(id)).pid(), signal);
     }
 
     /** Calls the store at a member; any thread may. */
