@@ -24,17 +24,18 @@ public final class OwnerCalls {
         return (seen, hasWritten) -> {
             ConsumerState state = seen.state();
             ConsumerState.Owner owner = state.owner();
-            if (owner != null && !owner.name().equals(name) && seen.isLeased()) {
+            boolean isHolder = owner != null && owner.name().equals(name);
+            if (owner != null && !isHolder && seen.isLeased()) {
                 return seen.refusal(Refusal.OWNED, "is owned by " + owner.name());
             }
-            // A call that has written may hold the lease already, and a refused client would not release it.
-            if (seen.awaitsReset() && !hasWritten) {
+            // The holder of the lease is let through, because a client whose claim is refused releases nothing.
+            if (seen.awaitsReset() && !isHolder) {
                 return seen.refusal(Refusal.OWNED, "is being reset");
             }
             if (seen.lacksRoom()) {
                 return seen.noRoom();
             }
-            if (owner != null && owner.name().equals(name) && state.isOwnedAt(owner.epoch())) {
+            if (owner != null && isHolder && state.isOwnedAt(owner.epoch())) {
                 if (!lacksFence(state) && owner.leaseMillis() == leaseMillis) {
                     return hasWritten ? new ConsumerCall.Done()
                             : seen.command(new ConsumerCommand.Renew(state.epoch(), state.fault()));

@@ -167,7 +167,8 @@ final class AppendAttempts {
                             + "; 'synod consumers delete' makes room"));
         } else if (nowNanos.getAsLong() - attempt.endNanos > 0) {
             end(attempt, new Impossible(Obstacle.UNAVAILABLE,
-                    "the conditions could not be brought up to date until the deadline"));
+                    conditions.isEmpty() ? "a consumer was claimed or moved before each attempt until the deadline"
+                            : "the conditions could not be brought up to date until the deadline"));
         } else {
             submit(new Attempt(attempt.caller, attempt.encoded.withConditions(conditions, findings.log()),
                     attempt.endNanos, null));

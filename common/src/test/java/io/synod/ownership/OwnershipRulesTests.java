@@ -238,8 +238,8 @@ class OwnershipRulesTests {
         log.move(at(2), epoch);
         log.pass(0);
         assertThat(log.move(at(1), 0)).isFalse();
-        assertThat(log.run(log.claimBy("a"))).isEqualTo(Refusal.OWNED);
         log.succeed(OwnerCalls.release("a", epoch, null));
+        assertThat(log.run(log.claimBy("a"))).isEqualTo(Refusal.OWNED);
         assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
 
         assertThat(log.move(at(1), 0)).isTrue();
@@ -253,14 +253,34 @@ class OwnershipRulesTests {
         for (int round = 0; round < 2; round++) {
             log.pass(0);
             assertThat(log.move(at(1), 0)).isFalse();
-            log.pass(900);
-            log.decide(new ConsumerCommand("other", new ConsumerCommand.Reset()).toAppend(List.of()));
-            log.pass(0);
+            log.pass(800);
+            log.succeed(OwnerCalls.release("a", 0, null));
+            log.pass(100);
             assertThat(log.run(log.claimBy("a"))).isEqualTo(Refusal.OWNED);
             log.pass(0);
             log.claim("a");
         }
         assertThat(log.seen().position()).isEqualTo(at(2));
+    }
+
+    @Test
+    void w5AClaimThatHoldsTheLeaseDoesNotWaitForAReset() {
+        long epoch = log.claim("a");
+        log.move(at(2), epoch);
+        log.pass(0);
+        assertThat(log.move(at(1), 0)).isFalse();
+
+        assertThat(log.claim("a")).isGreaterThan(epoch);
+    }
+
+    @Test
+    void w5AMoveBackwardsWhoseConditionFailsLeavesTheOwnerAlone() {
+        long epoch = log.claim("a");
+        log.move(at(2), epoch);
+
+        assertThat(log.decide(new AtomicAppend(false, List.of(), List.of(new Move("c", at(2), at(1))),
+                List.of(new AtomicAppend.Condition("forgotten", at(1)))))).isFalse();
+        assertThat(log.seen().isOwnedAt(epoch)).isTrue();
     }
 
     @Test

@@ -28,7 +28,7 @@ final class Ownership {
     ConsumerState.@Nullable Owner owner;
     ConsumerState.@Nullable Failure failure;
 
-    /** Whether a failed move backwards has begun the epoch. That only delays claims, so a snapshot leaves it out. */
+    /** Whether a failed move backwards has ended the last epoch. That only delays claims, so no snapshot has it. */
     boolean awaitsReset;
 
     Ownership(LogPosition position) {

@@ -46,7 +46,7 @@ public final class OwnershipTable {
         return changes;
     }
 
-    /** Returns whether a failed move backwards has begun the consumer's present epoch. */
+    /** Returns whether a failed move backwards has ended the consumer's last epoch. */
     boolean awaitsReset(String consumer) {
         Ownership entry = entries.get(consumer);
         return entry != null && entry.awaitsReset;

@@ -332,7 +332,7 @@ public final class SessionTable implements OpenSessions.Turns {
         }
         if (rules.moves(holds) && !append.moves().isEmpty()) {
             table.move(append, LogEntry.Timestamp.of(applied), level);
-        } else if (!append.moves().isEmpty()) {
+        } else if (!append.moves().isEmpty() && table.conditionsHold(append)) {
             table.ownerships().onFailed(append, LogEntry.Timestamp.of(applied));
         }
         int count = holds ? rules.valuesDelivered(append.values().size(), limits.windowMax()) : 0;

@@ -143,13 +143,20 @@ public final class StreamTable {
         }
     }
 
-    /** Returns whether all conditions of an append hold, and all its changes to consumers' positions are allowed. */
-    boolean holds(AtomicAppend append) {
+    boolean conditionsHold(AtomicAppend append) {
         for (AtomicAppend.Condition condition : append.conditions()) {
             LogPosition end = ends.get(hashOf(Bytes.ofUtf8(condition.stream())));
             if (!(end == null ? rules.holdsForForgotten(condition.since(), floor) : end.isBefore(condition.since()))) {
                 return false;
             }
+        }
+        return true;
+    }
+
+    /** Returns whether all conditions of an append hold, and all its changes to consumers' positions are allowed. */
+    boolean holds(AtomicAppend append) {
+        if (!conditionsHold(append)) {
+            return false;
         }
         int count = consumers.size();
         for (AtomicAppend.Move move : FencedMoves.encode(append.moves())) {

@@ -249,19 +249,18 @@ class OwnedConsumersTests {
         Position a = append("a");
         Synod script = connect(way);
         LogConsumer<String> consumer = consumer(connect(Way.EMBEDDED));
-        ConsumerClaim<String> claim = kept(consumer.claim());
         for (int round = 0; round < 10; round++) {
-            claim.move(a.next());
+            ConsumerClaim<String> former = kept(consumer.claim());
+            former.move(a.next());
             CompletableFuture<Position> moved =
                     script.log(Codec.TEXT).append(Append.<String>empty().moving(name, a.next(), a));
-            ConsumerClaim<String> former = claim;
             assertThatThrownBy(() -> former.follow(a.next()).poll(SOON)).isInstanceOf(ConflictException.class);
             former.close();
-            claim = kept(consumer.claim());
+            ConsumerClaim<String> next = kept(consumer.claim());
 
             assertThat(moved).succeedsWithin(SOON);
-            assertThat(claim.generation()).isGreaterThan(former.epoch());
-            assertThat(claim.origin()).isEqualTo(a);
+            assertThat(consumer.position()).isEqualTo(a);
+            next.close();
         }
     }
 

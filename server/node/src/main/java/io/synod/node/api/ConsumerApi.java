@@ -75,7 +75,7 @@ final class ConsumerApi {
             .parameter(integer(BODY, "leaseMillis", "For how long no other owner is admitted")
                     .with("minimum", StreamLimits.LEASE_MILLIS_MIN).with("maximum", StreamLimits.LEASE_MILLIS_MAX)
                     .with("default", StreamLimits.LEASE_MILLIS_DEFAULT))
-            .problem(409, "Another owner's lease lasts, the log is below protocol level 5, or it has no room",
+            .problem(409, "The consumer is owned or being reset, or the log is below protocol level 5 or has no room",
                     "the consumer 'billing' is owned by shop-2/91c0", OWNED, NOT_UPGRADED, TOO_MANY_CONSUMERS);
 
     private static final Call RENEW = withFault(VALUE, change("renew", "Renew the lease of a consumer", OF_OWNER,

@@ -97,10 +97,10 @@ public final class OwnershipCheck implements ClusterListener {
             if (decidedNanos.size() < instance) {
                 decidedNanos.add(events.nowNanos());
             }
-            checker.log().forEachJudged(instance, (append, holds) -> {
+            checker.log().forEachJudged(instance, (append, verdict) -> {
                 checks.that(!isOfLearner(append) || checker.levelAt(instance) >= Levels.OWNERSHIP, "W1",
                         "instance %d changes an owner below level 5", instance);
-                reference.apply(append, holds, LogEntry.Timestamp.of(checker.log().decided().decided(instance)),
+                reference.apply(append, verdict, LogEntry.Timestamp.of(checker.log().decided().decided(instance)),
                         decidedNanos.get(states.size()));
             });
             states.add(reference.state());

@@ -5,6 +5,7 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerCommand;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.simulation.failure.Checks;
+import io.synod.simulation.reference.SubmittedAppends.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,12 +72,13 @@ final class ReferenceOwner {
     }
 
     /** Takes an append, with the log's time and the simulated time of its instance. */
-    void apply(AtomicAppend append, boolean holds, long logMillis, long decidedNanos) {
+    void apply(AtomicAppend append, Verdict verdict, long logMillis, long decidedNanos) {
         millis = logMillis;
         nowNanos = decidedNanos;
-        if (!holds) {
-            if (fence != 0 && isOwnedAt(epoch) && append.moves().stream().anyMatch(move -> move.to().isBefore(position)
-                    && move.equals(new AtomicAppend.Move(name, position, move.to())))) {
+        if (verdict != Verdict.HELD) {
+            if (verdict == Verdict.CONSUMER_ELSEWHERE && fence != 0 && isOwnedAt(epoch)
+                    && append.moves().stream().anyMatch(move -> move.to().isBefore(position)
+                            && move.equals(new AtomicAppend.Move(name, position, move.to())))) {
                 raiseEpoch();
             }
             return;

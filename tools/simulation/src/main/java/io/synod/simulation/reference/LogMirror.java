@@ -138,11 +138,11 @@ public final class LogMirror {
         return consumers.get((int) instance - 1);
     }
 
-    /** Gives each append that is judged in an instance, and whether it holds. All up to there must be decided. */
-    public void forEachJudged(long instance, BiConsumer<AtomicAppend, Boolean> action) {
+    /** Gives each append that is judged in an instance, and its verdict. All up to there must be decided. */
+    public void forEachJudged(long instance, BiConsumer<AtomicAppend, SubmittedAppends.Verdict> action) {
         for (SubmittedAppends.Turn turn : turns.get((int) instance - 1)) {
             if (turn.verdict() == SubmittedAppends.Verdict.HELD || turn.verdict().isConflict()) {
-                action.accept(turn.append(), !turn.verdict().isConflict());
+                action.accept(turn.append(), turn.verdict());
             }
         }
     }
