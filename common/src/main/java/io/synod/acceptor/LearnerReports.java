@@ -5,6 +5,7 @@ import io.synod.protocol.StorageId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Tracks how far each configured learner has reported its log to be durable, and how far learners have asked to trim
@@ -17,10 +18,13 @@ final class LearnerReports {
     private final long[] durable;
     private final long[] heardNanos;
     private final boolean[] excluded;
+    private final boolean presumesDisks;
     private long asked;
     private Ids learners;
 
-    LearnerReports(Ids learners) {
+    /** @param presumesDisks whether a learner that has not reported yet is taken to have a disk */
+    LearnerReports(Ids learners, boolean presumesDisks) {
+        this.presumesDisks = presumesDisks;
         this.learners = learners;
         storageIds = new StorageId[Ids.MAX + 1];
         Arrays.fill(storageIds, StorageId.UNKNOWN);
@@ -92,13 +96,40 @@ final class LearnerReports {
         return nowNanos - heardNanos[learner];
     }
 
-    /** Returns how many learners were heard within the last {@code nanos}. */
-    int heardWithin(long nanos, long nowNanos) {
+    /** Returns how many of some learners were heard within the last {@code nanos}. */
+    int heardWithin(Ids among, long nanos, long nowNanos) {
         int heard = 0;
-        for (int learner = 0; learner < learners.end(); learner++) {
-            heard += learners.contains(learner) && silentNanos(learner, nowNanos) < nanos ? 1 : 0;
+        for (int learner = 0; learner < among.end(); learner++) {
+            heard += among.contains(learner) && silentNanos(learner, nowNanos) < nanos ? 1 : 0;
         }
         return heard;
+    }
+
+    /** Returns the learners that have a disk, as far as this acceptor knows. */
+    Ids withDisks() {
+        List<Integer> ids = new ArrayList<>();
+        for (int learner = 0; learner < learners.end(); learner++) {
+            StorageId store = storageIds[learner];
+            if (learners.contains(learner) && (store.isKnown() ? !store.isInMemory() : presumesDisks)) {
+                ids.add(learner);
+            }
+        }
+        return Ids.of(ids);
+    }
+
+    /** Returns whether any learner has reported that it has no disk. */
+    boolean isAnyInMemory() {
+        for (int learner = 0; learner < learners.end(); learner++) {
+            if (learners.contains(learner) && storageIds[learner].isInMemory()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether trimming waits for any of some learners. */
+    boolean awaitsAny(Ids among) {
+        return IntStream.range(0, among.end()).anyMatch(learner -> among.contains(learner) && !excluded[learner]);
     }
 
     /** Stops waiting for a learner until it is heard again. */
@@ -144,15 +175,15 @@ final class LearnerReports {
     }
 
     /**
-     * Returns the highest instance up to which at least {@code quorum} learners hold the log durably. Excluded learners
+     * Returns the highest instance up to which at least {@code quorum} of some learners hold the log. Excluded learners
      * do not count. If fewer than {@code quorum} learners remain, all of them must hold the instance. If no learner
      * remains, the result is 0.
      */
-    long durableAt(int quorum) {
+    long durableAt(Ids among, int quorum) {
         long[] sorted = new long[learners.count()];
         int waitedFor = 0;
         for (int learner = 0; learner < learners.end(); learner++) {
-            if (!excluded[learner] && learners.contains(learner)) {
+            if (!excluded[learner] && among.contains(learner)) {
                 sorted[waitedFor++] = durable[learner];
             }
         }

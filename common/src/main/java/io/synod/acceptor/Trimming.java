@@ -19,7 +19,8 @@ import java.util.List;
 /**
  * Drops the instances that learners ask to trim. An instance is dropped only if enough learners (the <i>trim
  * quorum</i>) hold it durably. A smaller quorum is enough if the acceptor is nearly full, or if members have changed.
- * The smaller quorum keeps slow or dead learners from stopping the cluster (rule S9).
+ * The smaller quorum keeps slow or dead learners from stopping the cluster (rule S9). If only some learners have
+ * disks, those must also form a quorum among themselves.
  */
 final class Trimming {
 
@@ -42,7 +43,7 @@ final class Trimming {
         this.formation = formation;
         this.accepted = accepted;
         this.counters = counters;
-        this.reports = new LearnerReports(settings.layout().learnerIds());
+        this.reports = new LearnerReports(settings.layout().learnerIds(), accepted.hasStore());
         this.learners = settings.layout().learnerIds();
         this.quorum = settings.trimQuorum();
     }
@@ -101,7 +102,7 @@ final class Trimming {
      */
     boolean onErasure(Sender from, long instance, long nowNanos, Effects effects) {
         reports.heardFrom(from.id(), nowNanos);
-        if (!rules.mayTrimForErasure(instance, Math.max(accepted.trimPoint(), reports.durableAt(1)))) {
+        if (!rules.mayTrimForErasure(instance, Math.max(accepted.trimPoint(), reports.durableAt(learners, 1)))) {
             return false;
         }
         reports.ask(instance);
@@ -130,22 +131,36 @@ final class Trimming {
     }
 
     private void trimAsFarAsAllowed(long nowNanos, Effects effects) {
-        long to = rules.trimBound(reports.asked(), reports.durableAt(quorum));
-        if (to < lastOfFormer) {
-            int needed = rules.trimQuorumAfterChange(quorum, settings.trimMin(),
-                    reports.heardWithin(settings.leaseNanos(), nowNanos));
-            to = Math.max(to, Math.min(lastOfFormer, rules.trimBound(reports.asked(), reports.durableAt(needed))));
-        }
-        if (rules.mayTrimByMin(accepted.isNearlyFull())) {
-            long most = rules.trimBound(reports.asked(), reports.durableAt(settings.trimMin()));
-            // Trim only until the acceptor is half full, so that slower learners can still fetch the remaining
-            // instances from this acceptor.
-            to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
+        long to = allowedBy(learners, quorum, nowNanos);
+        if (to > accepted.trimPoint() && reports.isAnyInMemory()) {
+            Ids disks = reports.withDisks();
+            if (reports.awaitsAny(disks)) {
+                int diskQuorum = Math.max(settings.trimMin(), Math.min(quorum, disks.count() / 2 + 1));
+                to = Math.min(to, allowedBy(disks, diskQuorum, nowNanos));
+            }
         }
         if (to > accepted.trimPoint()) {
             effects.write(new TrimAdvanced(to));
             accepted.trim(to);
         }
+    }
+
+    /** Returns the instance up to which the reports of some learners allow the trim that was asked for. */
+    private long allowedBy(Ids among, int usualQuorum, long nowNanos) {
+        long to = rules.trimBound(reports.asked(), reports.durableAt(among, usualQuorum));
+        if (to < lastOfFormer) {
+            int needed = rules.trimQuorumAfterChange(usualQuorum, settings.trimMin(),
+                    reports.heardWithin(among, settings.leaseNanos(), nowNanos));
+            to = Math.max(to,
+                    Math.min(lastOfFormer, rules.trimBound(reports.asked(), reports.durableAt(among, needed))));
+        }
+        if (rules.mayTrimByMin(accepted.isNearlyFull())) {
+            long most = rules.trimBound(reports.asked(), reports.durableAt(among, settings.trimMin()));
+            // Trim only until the acceptor is half full, so that slower learners can still fetch the remaining
+            // instances from this acceptor.
+            to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
+        }
+        return to;
     }
 
     /** Starts measuring the silence of every learner from now. */

@@ -357,6 +357,41 @@ class AcceptorLearnersTests {
         assertThat(bench.view().trimPoint()).as("generations are compared only within one incarnation").isEqualTo(6);
     }
 
+    /** Returns an acceptor that has nine instances, and trims when two of three learners hold them. */
+    private static AcceptorBench withMajorityTrims() {
+        AcceptorBench filled = new AcceptorBench(AcceptorBench.SETTINGS.withTrimQuorum(2, 1));
+        for (long instance = 1; instance <= 9; instance++) {
+            filled.accept(BALLOT, instance, VALUE);
+        }
+        filled.give(AcceptorBench.learner(1), new TrimRequest(AcceptorBench.LOG, 9));
+        return filled;
+    }
+
+    private static void reportFromMemory(AcceptorBench to, int learner, long held) {
+        to.report(AcceptorBench.learner(learner), new StorageId(1, learner).inMemory(), held);
+    }
+
+    @Test
+    void s9LearnersInMemoryAllowNoTrimBeyondTheDisks() {
+        AcceptorBench mixed = withMajorityTrims();
+        reportFromMemory(mixed, 1, 9);
+        reportFromMemory(mixed, 2, 9);
+        assertThat(mixed.view().trimPoint()).as("a learner that was not heard may have a disk").isZero();
+
+        mixed.report(0, 1, 4);
+        assertThat(mixed.view().trimPoint()).isEqualTo(4);
+    }
+
+    @Test
+    void s9LearnersInMemoryFormTheTrimQuorumIfNoLearnerHasADisk() {
+        AcceptorBench diskless = withMajorityTrims();
+        reportFromMemory(diskless, 0, 2);
+        reportFromMemory(diskless, 1, 9);
+        reportFromMemory(diskless, 2, 7);
+
+        assertThat(diskless.view().trimPoint()).isEqualTo(7);
+    }
+
     /** S9: a learner that was silent for so long is not waited for; once it speaks, it is. */
     @Test
     void s9OnlyALearnerThatIsGoneIsLeftOutOfTheTrimQuorumAndOnlyUntilItSpeaks() {

@@ -68,6 +68,11 @@ public final class AcceptedBatches {
         this.highest = Math.max(trimPoint, pages.highest());
     }
 
+    /** Returns whether the batches are in a store that outlasts the process. */
+    public boolean hasStore() {
+        return memory != null;
+    }
+
     public long trimPoint() {
         return trimPoint;
     }

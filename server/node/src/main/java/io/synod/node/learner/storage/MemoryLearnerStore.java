@@ -37,7 +37,7 @@ public final class MemoryLearnerStore implements LearnerStore {
 
     @Override
     public LearnerRecovery recover() {
-        return LearnerRecovery.empty(storageId);
+        return LearnerRecovery.empty(storageId.inMemory());
     }
 
     /** Reports nothing, because a learner in memory holds an instance as soon as it delivers the instance. */
