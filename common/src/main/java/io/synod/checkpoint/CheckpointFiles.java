@@ -188,7 +188,7 @@ public final class CheckpointFiles {
 
     /** Returns the files of all checkpoints in a directory; none if the directory is missing. */
     public static List<Path> in(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
+        if (Files.notExists(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {

@@ -22,7 +22,7 @@ public record CheckedLines(List<String> sound, boolean isDamaged) {
 
     /** Reads a file. A file that does not exist has no lines. */
     public static CheckedLines read(Path file) throws IOException {
-        String text = Files.exists(file) ? StoreFiles.read(file) : "";
+        String text = Files.notExists(file) ? "" : StoreFiles.read(file);
         List<String> all = text.lines().toList();
         List<String> sound = new ArrayList<>();
         for (String line : all) {

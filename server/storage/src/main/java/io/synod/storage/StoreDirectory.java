@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *     ended-LOG               empty; exists if the node was told that this log has ended
  * </pre>
  *
- * An existing store is never taken for an empty store: missing or unreadable data makes the start fail.
+ * An existing store is never taken for an empty store: missing or unreadable data makes the start fail. A file counts
+ * as absent only by {@link Files#notExists}, because {@link Files#exists} is also false after an error of the disk.
  */
 public final class StoreDirectory implements AutoCloseable {
 
@@ -154,7 +155,7 @@ public final class StoreDirectory implements AutoCloseable {
 
     private static StoreIdentity identity(Path path, StoreIdentity fresh, EngineMaker maker) throws IOException {
         Path store = path.resolve(BackupLayout.STORE);
-        if (!Files.exists(store)) {
+        if (Files.notExists(store)) {
             make(path, store, fresh, maker);
         }
         try {
@@ -197,10 +198,10 @@ public final class StoreDirectory implements AutoCloseable {
         if (!Files.isDirectory(engine())) {
             throw damaged(engine() + " is missing", null);
         }
-        if (Files.exists(damage())) {
+        if (!Files.notExists(damage())) {
             throw damaged(StoreFiles.read(damage()).strip(), null);
         }
-        if (Files.exists(failed())) {
+        if (!Files.notExists(failed())) {
             throw new StoreUnusableException("the store in " + path + " must not be used any more: "
                     + StoreFiles.read(failed()).strip()
                     + " (its files may look complete although their data never reached the disk)" + wayBack(identity));
@@ -247,7 +248,7 @@ public final class StoreDirectory implements AutoCloseable {
     /** Copies the store's identity and its notes, but no file that tracks commits. */
     public void copyNotesTo(Path target) throws IOException {
         for (String name : List.of(IDENTITY, "erasures", "unreadable", "doubted", "retention", ORIGINS)) {
-            if (Files.exists(file(name))) {
+            if (!Files.notExists(file(name))) {
                 Files.copy(file(name), target.resolve(name));
             }
         }
@@ -276,7 +277,7 @@ public final class StoreDirectory implements AutoCloseable {
     public long reached(CommitMarks marks) throws IOException {
         Path file = file("reached");
         long before = 0;
-        if (Files.exists(file)) {
+        if (!Files.notExists(file)) {
             try {
                 before = Long.parseLong(StoreFiles.read(file).strip());
             } catch (NumberFormatException e) {

@@ -29,7 +29,7 @@ final class SyncedMark implements AutoCloseable {
 
     /** Opens the file, or makes an empty one. */
     static SyncedMark open(Path path, CommitTag tag) throws IOException {
-        boolean isNew = !Files.exists(path);
+        boolean isNew = Files.notExists(path);
         SyncedMark mark = new SyncedMark(new RandomAccessFile(path.toFile(), "rw"), tag);
         if (isNew) {
             StoreFiles.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
@@ -39,7 +39,7 @@ final class SyncedMark implements AutoCloseable {
 
     /** Returns the last commit that is known to have been synced; 0 if the file does not say so. */
     static long read(Path path, CommitTag tag) throws IOException {
-        return Files.exists(path) ? Math.max(0, tag.numberOf(Files.readAllBytes(path))) : 0;
+        return Files.notExists(path) ? 0 : Math.max(0, tag.numberOf(Files.readAllBytes(path)));
     }
 
     /** Records that a commit was synced. */

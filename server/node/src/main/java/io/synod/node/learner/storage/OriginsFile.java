@@ -40,7 +40,7 @@ public record OriginsFile(Path directory) {
      * @throws IOException also if the file is damaged
      */
     public @Nullable Content read() throws IOException {
-        if (!Files.exists(path())) {
+        if (Files.notExists(path())) {
             return null;
         }
         ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(path()));

@@ -75,7 +75,7 @@ public final class RetentionFiles {
             return null;
         }
         Path file = directory.resolve(CONFIGURED);
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return new RetentionNote(kept.toChosen(), null, kept.isComplete(), true);
         }
         try {
@@ -141,7 +141,7 @@ public final class RetentionFiles {
     }
 
     private static @Nullable RetentionLimits limits(Path directory) throws IOException {
-        return Files.exists(note(directory)) ? RetentionLimits.ofNote(StoreFiles.read(note(directory))) : null;
+        return Files.notExists(note(directory)) ? null : RetentionLimits.ofNote(StoreFiles.read(note(directory)));
     }
 
     private static Path note(Path directory) {

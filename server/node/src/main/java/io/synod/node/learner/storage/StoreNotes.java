@@ -55,7 +55,7 @@ final class StoreNotes {
     }
 
     private static @Nullable StoreDamage readDamage(Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return null;
         }
         try {
@@ -67,7 +67,7 @@ final class StoreNotes {
     }
 
     private static @Nullable SuspectLog readSuspectLog(Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return null;
         }
         try {

@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.node.BitFlips;
@@ -35,6 +36,17 @@ class RetentionFlipsTests {
             }
             assertThat(Objects.requireNonNull(note).kept()).isEqualTo(RetentionLimits.DEFAULTS.toChosen());
         }).at(file, LongStream.range(0, Files.size(file)).map(at -> 8 * at + at % 8).toArray());
+    }
+
+    /** A link to itself makes the system fail the question whether the file exists, as an error of the disk does. */
+    @Test
+    void aNoteThatCannotBeLookedUpIsNotTakenForAbsent(@TempDir Path directory) throws IOException {
+        Files.createDirectories(directory.resolve("store"));
+        Path note = directory.resolve(RetentionLimits.NOTE);
+        Files.createSymbolicLink(note, note);
+
+        assertThatThrownBy(() -> RetentionFiles.open(directory, RetentionLimits.NONE, false))
+                .isInstanceOf(StoreUnusableException.class).hasMessageContaining(note.toString());
     }
 
     @Test
