@@ -5,11 +5,14 @@ public sealed interface CatchUpEffect {
 
     /**
      * Takes as much of the log as a peer gives in one answer, and hands it to the learner in parts
-     * ({@link PartVerdict}). If the peer lacks the log or refuses the call, the machine must be told.
+     * ({@link PartVerdict}). If the peer answers, the machine must be told how.
      */
     record TakeLog(String peer, long from) implements CatchUpEffect {}
 
-    /** Asks a peer for the instances of its snapshots. If the peer answers, the machine must be told. */
+    /**
+     * Asks a peer for the instances of its snapshots. A learner with a disk then asks what the peer holds. If the peer
+     * answers, the machine must be told.
+     */
     record ListSnapshots(String peer) implements CatchUpEffect {}
 
     /**
@@ -21,6 +24,9 @@ public sealed interface CatchUpEffect {
 
     /** Lets time pass before the next step. An earlier step does no harm. */
     record Wait(long nanos) implements CatchUpEffect {}
+
+    /** Shows in the learner's status why it does not get an instance, for as long as it needs that instance. */
+    record Explain(long instance, String text) implements CatchUpEffect {}
 
     /** Tells the operator of progress. */
     record Inform(String text) implements CatchUpEffect {}

@@ -214,6 +214,11 @@ public final class Learner implements Role {
         return settings.id();
     }
 
+    /** How the delivered log is stored. Any thread may call this. */
+    public LearnerSettings.Storing storing() {
+        return settings.storing();
+    }
+
     /** The log, or {@link LogId#UNKNOWN}. */
     public LogId logId() {
         return decisions.logId();
@@ -323,6 +328,11 @@ public final class Learner implements Role {
      */
     public CatchUpProgress learn(LogId logId, long first, List<Bytes> batches, long nowNanos, Effects effects) {
         return peerInput.learn(logId, first, batches, nowNanos, effects);
+    }
+
+    /** Records why no peer gives an instance. The learner's view says so while the learner needs that instance. */
+    public void awaitsPeers(long instance, String why) {
+        status.awaitsPeers(instance, why);
     }
 
     /** Returns this learner's progress in catching up. */

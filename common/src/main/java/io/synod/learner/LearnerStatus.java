@@ -27,12 +27,20 @@ final class LearnerStatus {
 
     /** The number of the newest membership whose learners have no checkpoint that this learner lacks. */
     private int settledIn = Integer.MAX_VALUE;
+    /** The last instance that no peer gave, and the reasons. */
+    private long awaited;
+    private String whyAwaited = "";
 
     LearnerStatus(LearnerSettings settings, Decisions decisions, Delivery delivery, LearnerRules rules) {
         this.settings = settings;
         this.decisions = decisions;
         this.delivery = delivery;
         this.rules = rules;
+    }
+
+    void awaitsPeers(long instance, String why) {
+        awaited = instance;
+        whyAwaited = why;
     }
 
     void checkpointsSettled(int membership) {
@@ -98,6 +106,10 @@ final class LearnerStatus {
         if (noMember != null) {
             return noMember;
         }
-        return delivery.durable().isPaused() ? Learner.DISK_NEARLY_FULL : decisions.detail();
+        if (delivery.durable().isPaused()) {
+            return Learner.DISK_NEARLY_FULL;
+        }
+        String gap = decisions.detail();
+        return gap != null && awaited == decisions.delivered() + 1 ? gap + ", but " + whyAwaited : gap;
     }
 }

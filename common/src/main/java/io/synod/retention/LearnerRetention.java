@@ -167,10 +167,13 @@ public final class LearnerRetention {
 
     /** A learner that has always been configured with less than the others goes on so, as in earlier releases. */
     private long followed(Kind kind) {
-        boolean isOwn = kept.has(kind) && kept.get(kind) == settings.configured().get(kind);
-        return log.policy().ordered().has(kind) || !isOwn && valueOf(policy(), kind) >= valueOf(kept, kind)
+        return log.policy().ordered().has(kind) || !isOwn(kind) && valueOf(policy(), kind) >= valueOf(kept, kind)
                 ? policy().get(kind)
                 : kept.get(kind);
+    }
+
+    private boolean isOwn(Kind kind) {
+        return kept.has(kind) && kept.get(kind) == settings.configured().get(kind);
     }
 
     private ChosenLimits policy() {
@@ -244,6 +247,19 @@ public final class LearnerRetention {
         }
         return isSettled || hasInherited || !isAdded ? limits()
                 : withinDisk(Retention.of(kept.or(Retention.ALL.toLimits())));
+    }
+
+    /**
+     * Returns the limits that the learner will run with once it is as far as another learner. The policy may have been
+     * raised or lowered in the instances between them.
+     */
+    public Retention limitsAt(Holding ahead) {
+        return withinDisk(Retention.of(ChosenLimits.of(kind -> {
+            if (ahead.ordered().has(kind)) {
+                return Math.max(ahead.ordered().get(kind), raising.get(kind));
+            }
+            return isSettled && isOwn(kind) ? kept.get(kind) : Math.max(ahead.policy().get(kind), kept.get(kind));
+        })));
     }
 
     /** Returns limits as they would apply at this learner. */

@@ -1,5 +1,7 @@
 package io.synod.retention;
 
+import io.synod.learner.setup.LearnerSettings;
+import io.synod.protocol.ChosenLimits;
 import io.synod.retention.Retention.Mark;
 import io.synod.role.Deterministic;
 import java.util.NavigableMap;
@@ -34,6 +36,22 @@ public record LogExtent(NavigableMap<Long, Mark> marks, long last, long bytes, l
     public boolean hasOutgrown(Retention limits) {
         Mark newest = marks.lastEntry().getValue();
         return limits.cut(marks, marks.lastKey(), newest.bytes(), newest.timeMillis()) > marks.firstKey();
+    }
+
+    /**
+     * Returns the {@link Holding#reach} of this log. The log is cut only at marks, so a limit of bytes or instances
+     * leaves up to the distance of two marks less than it allows. That distance counts twice, since a large batch or a
+     * change of members puts a snapshot off. The snapshots count twice, since a cut drops some of them too.
+     */
+    public ChosenLimits reach(LearnerSettings.Storing storing, long nowMillis) {
+        return new ChosenLimits(Math.max(0, nowMillis - marks.firstEntry().getValue().timeMillis()),
+                keptBytes() + snapshotBytes + twice(storing.snapshotBytes()),
+                last - marks.firstKey() + twice(storing.snapshotInstances()));
+    }
+
+    /** A distance may be unlimited, and the sum must not overflow. */
+    private static long twice(long distance) {
+        return 2 * Math.min(distance, Long.MAX_VALUE / 4);
     }
 
     /** Returns the bytes that count toward the limit of bytes. */

@@ -32,6 +32,11 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
         return new Retention(limits.instances(), limits.bytes(), limits.ageMillis());
     }
 
+    /** Returns one limit, in milliseconds, bytes or instances. */
+    public long get(ChosenLimits.Kind kind) {
+        return toLimits().get(kind);
+    }
+
     public ChosenLimits toLimits() {
         return new ChosenLimits(ageMillisMax, bytesMax, instancesMax);
     }

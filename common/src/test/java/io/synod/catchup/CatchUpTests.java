@@ -2,6 +2,7 @@ package io.synod.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.catchup.CatchUpEffect.Explain;
 import io.synod.catchup.CatchUpEffect.Inform;
 import io.synod.catchup.CatchUpEffect.ListSnapshots;
 import io.synod.catchup.CatchUpEffect.TakeLog;
@@ -9,6 +10,7 @@ import io.synod.catchup.CatchUpEffect.TakeSnapshot;
 import io.synod.catchup.CatchUpEffect.Wait;
 import io.synod.catchup.CatchUpEffect.Warn;
 import io.synod.learner.view.CatchUpProgress;
+import io.synod.retention.Holdings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -18,10 +20,12 @@ import org.junit.jupiter.api.Test;
 class CatchUpTests {
 
     private static final Wait SECOND = new Wait(CatchUp.RETRY_NANOS);
+    private static final Explain SILENCE =
+            new Explain(1, "a does not say what it holds; b does not say what it holds");
     private static final Warn NOBODY = new Warn(
             "No other learner gives instance 1; the learners that were asked are [a, b] (paxos.learner.peers)");
 
-    private CatchUp catchUp = new CatchUp(true);
+    private CatchUp catchUp = new CatchUp(new SkipGuard(new FixedKeeper(1, Long.MAX_VALUE)));
     private CatchUpProgress learner = new CatchUpProgress(1, 100, true, true, true);
     private long nowNanos;
 
@@ -31,7 +35,7 @@ class CatchUpTests {
     }
 
     private List<CatchUpEffect> step() {
-        return catchUp.step(learner, List.of("a", "b"), nowNanos);
+        return catchUp.step(learner, List.of("a", "b"), List.of("a", "b"), nowNanos);
     }
 
     /** Plays a round in which both peers lack the log, and returns the step that follows their lists. */
@@ -81,12 +85,12 @@ class CatchUpTests {
     @Test
     void silentPeersAreAskedAgainAfterASecondWithOneWarning() {
         assertThat(List.of(step(), step(), step())).containsExactly(List.of(new TakeLog("a", 1)),
-                List.of(new TakeLog("b", 1)), List.of(NOBODY, SECOND));
+                List.of(new TakeLog("b", 1)), List.of(NOBODY, SILENCE, SECOND));
         nowNanos = CatchUp.RETRY_NANOS - 1;
         assertThat(step()).containsExactly(new Wait(1));
         nowNanos++;
         assertThat(List.of(step(), step(), step())).containsExactly(List.of(new TakeLog("a", 1)),
-                List.of(new TakeLog("b", 1)), List.of(SECOND));
+                List.of(new TakeLog("b", 1)), List.of(SILENCE, SECOND));
 
         catchUp.need();
         assertThat(step()).containsExactly(new TakeLog("a", 1));
@@ -117,21 +121,41 @@ class CatchUpTests {
     void aSnapshotThatFailsIsTakenFromAnotherPeerAndOneBehindTheLearnerIsNot() {
         learner = new CatchUpProgress(15, 100, true, true, true);
 
-        assertThat(offer(List.of(0L), List.of(14L, 20L, 30L))).containsExactly(new TakeSnapshot("b", 20));
-        assertThat(step()).containsExactly(new TakeSnapshot("a", 0));
-        assertThat(step()).endsWith(SECOND).hasSize(2);
+        assertThat(offer(List.of(25L), List.of(14L, 20L, 30L))).containsExactly(new TakeSnapshot("b", 20));
+        assertThat(step()).containsExactly(new TakeSnapshot("a", 25));
+        assertThat(step()).endsWith(SECOND).hasSize(3);
+    }
+
+    @Test
+    void k6ARefusedSkipIsExplainedAndTheLogIsAskedForAgain() {
+        catchUp = new CatchUp(new SkipGuard(new FixedKeeper(1, 0)));
+        catchUp.need();
+        learner = new CatchUpProgress(15, 100, true, true, true);
+        assertThat(step()).containsExactly(new TakeLog("a", 15));
+        catchUp.onLogUnavailable("a");
+        assertThat(step()).containsExactly(new TakeLog("b", 15));
+        catchUp.onLogFailed("b", "Connection refused");
+        assertThat(step()).containsExactly(new ListSnapshots("a"));
+        catchUp.onSnapshots("a", List.of(40L));
+        catchUp.onHolding("a", Holdings.from(1));
+
+        assertThat(step()).endsWith(SECOND).contains(new Explain(15, "a answers 503, and holds instances 1 to 100; b"
+                + " fails (Connection refused). If no copy is left, a restart with paxos.learner.skip-through=40 gives"
+                + " up instances 15 to 40, and deletes instances 1 to 14 from this learner"));
+        nowNanos = CatchUp.RETRY_NANOS;
+        assertThat(step()).containsExactly(new TakeLog("a", 15));
     }
 
     @Test
     void aLearnerInMemoryTakesTheNewestSnapshot() {
-        catchUp = new CatchUp(false);
+        catchUp = new CatchUp(null);
         catchUp.need();
 
         assertThat(offer(List.of(10L, 40L), List.of(20L))).containsExactly(new TakeSnapshot("a", 40));
     }
 
     private List<Long> chosen(int offered, int times) {
-        catchUp = new CatchUp(true);
+        catchUp = new CatchUp(new SkipGuard(new FixedKeeper(1, Long.MAX_VALUE)));
         catchUp.need();
         List<Long> chosen = new ArrayList<>();
         while (chosen.size() < times) {

@@ -337,6 +337,11 @@ public final class PaxosProperties {
             "paxos.learner.catch-up", ADVANCED, new Flag(), "true",
             "What the learner does when it needs an instance that acceptors have trimmed. If true, it fetches the"
                     + " instance from another learner. If false, it stops.");
+    public static final Property<Long> SKIP_THROUGH = declare(
+            "paxos.learner.skip-through", ADVANCED, new Count(0), "0",
+            "Gives up the log through this instance at [a learner that waits](repair.md#a-learner-that-waits) for"
+                    + " instances that no other learner gives. That learner deletes its own log, and continues from a"
+                    + " snapshot.");
     public static final Property<Integer> MEMORY_INSTANCES = declare(
             "paxos.learner.memory-instances", ADVANCED, new Whole(2, 1 << 24), "262144",
             "How many of the newest instances the learner keeps in memory. It must be a power of two. With"

@@ -52,6 +52,7 @@ public final class InProcessCluster implements AutoCloseable {
     private final Map<String, ServerNode> running = new ConcurrentHashMap<>();
     /** Each learner serves those that catch up at a port of its own. */
     private final Map<String, HttpServer> peerPorts = new HashMap<>();
+    private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
     private int submitted;
 
     /**
@@ -97,7 +98,12 @@ public final class InProcessCluster implements AutoCloseable {
         HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext("/peer", exchange -> {
             try (exchange) {
-                answer(running.get(name), exchange);
+                Integer status = refusals.get(exchange.getRequestURI().getPath());
+                if (status == null) {
+                    answer(running.get(name), exchange);
+                } else {
+                    exchange.sendResponseHeaders(status, -1);
+                }
             }
         });
         http.start();
@@ -107,8 +113,7 @@ public final class InProcessCluster implements AutoCloseable {
     private static void answer(@Nullable ServerNode node, HttpExchange exchange) throws IOException {
         try {
             if (node != null) {
-                byte[] body =
-                        BufferedExchange.ask(node.learner().peerServer(), node.learner().erasureRecord(), exchange);
+                byte[] body = BufferedExchange.ask(node.learner(), exchange);
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
                 exchange.getResponseBody().write(body);
             }
@@ -135,6 +140,16 @@ public final class InProcessCluster implements AutoCloseable {
             properties.putAll(LoneNode.properties("transport.port=0", "client.deadline=" + WAIT_MAX));
         }
         running.put(name, ServerNode.start(properties));
+    }
+
+    /** Has all learners answer a call of their peers with a status, until {@link #serve}. */
+    public void refuse(String path, int status) {
+        refusals.put(path, status);
+    }
+
+    /** Has all learners serve a call again. */
+    public void serve(String path) {
+        refusals.remove(path);
     }
 
     /** Stops a node in good order. */

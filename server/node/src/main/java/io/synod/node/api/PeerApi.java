@@ -55,6 +55,9 @@ final class PeerApi {
                     .handledBy(served -> request -> server(served).retention(request.exchange())),
             call("GET", "/peer/stored", "readStored", "The instance up to which the log is on the disk").sealed()
                     .handledBy(served -> request -> server(served).stored(request.exchange())),
+            call("GET", "/peer/holding", "readHolding", "What this learner holds, and by which limits").sealed()
+                    .handledBy(
+                            served -> request -> server(served).holding(served.learner().held(), request.exchange())),
             call("GET", "/peer/erasures", "transferErasures", "A part of the record of erasures").sealed()
                     .parameter(number(QUERY, "after", "The instance before the part").required())
                     .parameter(number(QUERY, "through", "The last instance of the part").required())

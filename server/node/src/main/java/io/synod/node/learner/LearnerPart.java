@@ -3,6 +3,7 @@ package io.synod.node.learner;
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 
 import io.synod.answer.ProblemType;
+import io.synod.catchup.SkipGuard;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.Learner;
@@ -33,6 +34,7 @@ import io.synod.node.learner.peer.CheckpointFetcher;
 import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.ErasureFetcher;
 import io.synod.node.learner.peer.FailureFetcher;
+import io.synod.node.learner.peer.HeldLog;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
 import io.synod.node.learner.peer.PeerSeals;
@@ -49,6 +51,7 @@ import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Continuation;
+import io.synod.retention.Holding;
 import io.synod.retention.LearnerRetention;
 import io.synod.retention.Retention;
 import io.synod.retention.RetentionNote;
@@ -174,7 +177,8 @@ public final class LearnerPart implements RolePart {
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, peers.seals(), peers.membership(),
                 () -> retentionToPassOn(host));
-        this.catchUp = new CatchUpClient(role, loop, peers, configuration.isDurable());
+        this.catchUp = new CatchUpClient(role, loop, peers,
+                onDisk == null ? null : new SkipGuard(new StoreKeeper(onDisk, configuration.skipThrough())));
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
@@ -382,6 +386,12 @@ public final class LearnerPart implements RolePart {
         }
         CheckpointStore kept = checkpoints.store();
         return kept == null ? null : kept.newest(name);
+    }
+
+    /** Returns what this learner holds of the log. */
+    public HeldLog held() {
+        return new HeldLog(role().id(), log.logId(),
+                retention == null ? Holding.inMemory(log.first(), log.last()) : retention.holding());
     }
 
     /** Serves the learners that catch up from this one. */

@@ -10,6 +10,7 @@ import static io.synod.cluster.property.PaxosProperties.LEARNER_STORAGE;
 import static io.synod.cluster.property.PaxosProperties.LOCAL_BYTES_MAX;
 import static io.synod.cluster.property.PaxosProperties.MEMORY_BYTES;
 import static io.synod.cluster.property.PaxosProperties.MEMORY_INSTANCES;
+import static io.synod.cluster.property.PaxosProperties.SKIP_THROUGH;
 import static io.synod.cluster.property.PaxosProperties.TRIM_EVERY;
 import static io.synod.cluster.property.PaxosProperties.TRIM_EVERY_BYTES;
 
@@ -26,6 +27,7 @@ import io.synod.retention.LearnerRetention;
 import io.synod.retention.ObjectTails;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +42,12 @@ import org.jspecify.annotations.Nullable;
  * @param tailBytesMax how many bytes of objects' values are gathered before they go to the objects' checkpoints
  * @param excludeAfter for how long another learner must have been silent before a trim may exclude it
  * @param reliesOnOtherDisks whether the acceptors have disks, while this learner has none (rule E7)
+ * @param skipThrough supplies the instance up to which an operator has given the log up (rule K6); 0 for none
  */
 public record LearnerServiceSettings(String cluster, long clusterId, int id, Quorums quorums, boolean isDurable,
         Path directory, LearnerRetention.Settings retention, @Nullable Continuation continuation, Memory memory,
         int checkpointsKept, long freeBytesMin, long tailBytesMax, Duration excludeAfter,
-        boolean reliesOnOtherDisks) {
+        boolean reliesOnOtherDisks, LongSupplier skipThrough) {
 
     /** A learner waits this many heartbeats for each learner with a lower id before it asks for a trim by itself. */
     private static final long OTHERS_FIRST_BEACONS = 3;
@@ -60,6 +63,7 @@ public record LearnerServiceSettings(String cluster, long clusterId, int id, Quo
         LearnerSettings role = roleSettings(description);
         // No acceptor takes a learner for gone before its lease is over.
         Duration excludeAfter = Duration.ofNanos(Math.max(role.trim().goneNanos(), role.leaseNanos()));
+        long skipThrough = properties.get(SKIP_THROUGH);
         return new LearnerServiceSettings(description.cluster().name(), description.clusterId(), description.id(),
                 description.quorums(), isDurable, description.learnerDirectory(),
                 new LearnerRetention.Settings(isDurable ? RetentionLimits.of(properties).toChosen() : ChosenLimits.NONE,
@@ -68,7 +72,7 @@ public record LearnerServiceSettings(String cluster, long clusterId, int id, Quo
                 new Memory(properties.get(MEMORY_INSTANCES), sizes.of(properties, MEMORY_BYTES)),
                 properties.get(CHECKPOINTS_KEPT), properties.get(LEARNER_FREE_BYTES_MIN),
                 description.buffers().of(ObjectTails.BYTES_MAX), excludeAfter,
-                !isDurable && properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE);
+                !isDurable && properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE, () -> skipThrough);
     }
 
     static LearnerSettings roleSettings(NodeDescription description) {

@@ -161,6 +161,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         listeners.add(learnerStores.uploads(hosts));
         listeners.add(learnerStores.backups());
         listeners.add(learnerStores.retention());
+        listeners.add(learnerStores.skips());
         this.keys = settings.sealed() ? new KeyRotation(events, random.fork("keys"), machines) : null;
         this.traffic = new TrafficCheck(clusterId, hosts.size(), checker, trace, keys);
         this.network = new VirtualNetwork(

@@ -79,6 +79,9 @@ public final class HostedLearner {
 
     /** Takes an output of the learner. */
     public void accept(LearnerOutput output) {
+        if (output instanceof LearnerRestored(LearnerSnapshot snapshot) && learner.storing().durable()) {
+            around.skipCheck().skips(host(), log().last() + 1, snapshot.instance());
+        }
         scheduler().inside(() -> part.outputs().accept(output));
         if (output instanceof Delivered instance) {
             around.retentionCheck().delivered(learner.logId(), instance);

@@ -67,6 +67,7 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
                 disk.directory(), limits, continuation,
                 new LearnerServiceSettings.Memory(Math.toIntExact(cluster.memoryInstances()), Long.MAX_VALUE),
                 cluster.keeping().checkpointsKept(), FREE_BYTES_MIN, ObjectTails.BYTES_MAX,
-                Duration.ofNanos(cluster.excludeNanos()), cluster.learnerMemory() && !cluster.memory());
+                Duration.ofNanos(cluster.excludeNanos()), cluster.learnerMemory() && !cluster.memory(),
+                () -> around.skipCheck().skipThrough(host.id()));
     }
 }

@@ -54,6 +54,7 @@ final class PeerAnswer implements PeerExchange {
                 case "/peer/checkpoint" -> server.checkpoint(number("instance"), query.getOrDefault("name", ""), this);
                 case "/peer/retention" -> server.retention(this);
                 case "/peer/stored" -> server.stored(this);
+                case "/peer/holding" -> server.holding(learner.held(), this);
                 case "/peer/erasures" ->
                         server.erasures(learner.erasureRecord(), number("after"), number("through"), this);
                 case ORIGINS_PATH -> server.origins(number("first"), number("last"), this);

@@ -31,6 +31,7 @@ public final class StoreWatch implements TableObserver {
     public void cutting(long before, long first) {
         HostedLearner running = Objects.requireNonNull(service);
         around.trace().print(() -> host + " retains the log from instance " + first + " on");
+        around.skipCheck().cut(first);
         scheduler.check(() -> around.keepingCheck().cut(host, running.checkpoints().all(), before, first,
                 running.log().last()));
         scheduler.check(

@@ -16,6 +16,7 @@ public record Surroundings(
         ClusterChecker checker,
         KeepingCheck keepingCheck,
         RetentionCheck retentionCheck,
+        SkipCheck skipCheck,
         VouchingCheck vouchingCheck,
         ErasureCheck erasureCheck,
         FaultCounters faults,

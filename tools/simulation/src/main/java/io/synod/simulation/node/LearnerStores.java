@@ -22,6 +22,7 @@ import io.synod.simulation.learner.KeepingCheck;
 import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.learner.OpenedStore;
 import io.synod.simulation.learner.RetentionCheck;
+import io.synod.simulation.learner.SkipCheck;
 import io.synod.simulation.learner.SpreadCheck;
 import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.learner.Uploads;
@@ -85,6 +86,7 @@ public final class LearnerStores {
         LearnerHttp http = new LearnerHttp(events, options.network(), random.fork("http"), connects);
         this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
                 new RetentionCheck(options, events, http, random.fork("retention"), checker, checks),
+                new SkipCheck(events, http, checks, trace),
                 new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), faults, trace);
         this.memory = options.cluster().learnerMemory();
         this.disks = new LearnerDisk[learners];
@@ -103,6 +105,11 @@ public final class LearnerStores {
     /** Returns the operator who changes the retention. */
     public ClusterListener retention() {
         return around.retentionCheck();
+    }
+
+    /** Returns the operator who gives up what no learner has. */
+    public ClusterListener skips() {
+        return around.skipCheck();
     }
 
     /** Returns what uploads checkpoints from the hosts of clients. */

@@ -3,6 +3,7 @@ package io.synod.node.learner.peer;
 import io.synod.catchup.CatchUp;
 import io.synod.catchup.CatchUpEffect;
 import io.synod.catchup.PartVerdict;
+import io.synod.catchup.SkipGuard;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
@@ -18,8 +19,12 @@ import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a learner's {@link CatchUp} on a thread of its own, and makes the calls to the other learners. */
 public final class CatchUpClient {
@@ -31,6 +36,9 @@ public final class CatchUpClient {
 
     /** Only this client's thread uses the machine. */
     private final CatchUp catchUp;
+    private final boolean isDurable;
+    /** The peers whose last answer was that the log is gone. */
+    private final Set<String> gone = new HashSet<>();
     private final Learner learner;
     private final Loop loop;
     private final PeerCalls calls;
@@ -45,10 +53,11 @@ public final class CatchUpClient {
     /** Is true once it is known which peers answer, until the learner has caught up. */
     private boolean hasProbed;
 
-    /** @param isDurable whether the learner keeps its log on disk */
-    public CatchUpClient(Learner learner, Loop loop, PeerCalls calls, boolean isDurable) {
+    /** @param guard null for a learner in memory */
+    public CatchUpClient(Learner learner, Loop loop, PeerCalls calls, @Nullable SkipGuard guard) {
         this.learner = learner;
-        this.catchUp = new CatchUp(isDurable);
+        this.catchUp = new CatchUp(guard);
+        this.isDurable = guard != null;
         this.loop = loop;
         this.calls = calls;
         this.scheduler = calls.scheduler();
@@ -106,17 +115,23 @@ public final class CatchUpClient {
     private void step() throws InterruptedException {
         try {
             CatchUpProgress progress = loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
-            List<String> peers = calls.addresses().get().all().stream().map(URI::toString).toList();
+            PeerAddresses addresses = calls.addresses().get();
+            List<String> peers = addresses.all().stream().map(URI::toString).toList();
+            List<String> members = addresses.members().stream().map(URI::toString).toList();
             if (!hasProbed && progress.accepted() && peers.size() > 1) {
                 hasProbed = true;
                 findLate(peers);
             }
-            for (CatchUpEffect effect : catchUp.step(progress, peers, scheduler.nanoTime())) {
+            for (CatchUpEffect effect : catchUp.step(progress, peers, members, scheduler.nanoTime())) {
                 switch (effect) {
                     case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from);
                     case CatchUpEffect.ListSnapshots(String peer) -> listSnapshots(peer);
                     case CatchUpEffect.TakeSnapshot(String peer, long instance) -> takeSnapshot(peer, instance);
                     case CatchUpEffect.Wait(long nanos) -> rest(nanos);
+                    case CatchUpEffect.Explain(long instance, String text) -> {
+                        // If the loop has no room now, the next round explains again.
+                        var unused = loop.execute((now, effects) -> learner.awaitsPeers(instance, text));
+                    }
                     case CatchUpEffect.Inform(String text) -> log.info("{}", text);
                     case CatchUpEffect.Warn(String text) -> log.warn("{}", text);
                 }
@@ -145,17 +160,24 @@ public final class CatchUpClient {
     }
 
     private void takeLog(String peer, long from) throws InterruptedException {
+        gone.remove(peer);
         try {
-            calls.at(peer).log(from, this::learn);
+            if (calls.at(peer).log(from, this::learn) == 0) {
+                catchUp.onLogEnded(peer);
+            }
         } catch (PeerSource.RefusedException e) {
             catchUp.onLogRefused(peer, String.valueOf(e.getMessage()));
-        } catch (PeerSource.NotThereException e) {
+        } catch (PeerSource.UnavailableException e) {
+            catchUp.onLogUnavailable(peer);
+        } catch (PeerSource.GoneException e) {
+            gone.add(peer);
             catchUp.onLogLacking(peer);
             log.debug("{} does not have the log: {}", peer, e.toString());
         } catch (IOException e) {
             if (e instanceof SocketTimeoutException) {
                 catchUp.onLate(peer);
             }
+            catchUp.onLogFailed(peer, Objects.requireNonNullElse(e.getMessage(), e.toString()));
             log.debug("{} gives no log: {}", peer, e.toString());
         }
     }
@@ -180,9 +202,25 @@ public final class CatchUpClient {
 
     private void listSnapshots(String peer) {
         try {
-            catchUp.onSnapshots(peer, calls.at(peer).snapshots());
+            List<Long> snapshots = calls.at(peer).snapshots();
+            catchUp.onSnapshots(peer, snapshots);
+            if (isDurable) {
+                // The holding is asked for last, so that it shows any damage or cut that has shortened the list.
+                askHolding(peer, snapshots);
+            }
         } catch (IOException e) {
             log.debug("{} names no snapshots: {}", peer, e.toString());
+        }
+    }
+
+    private void askHolding(String peer, List<Long> snapshots) throws IOException {
+        LogId own = loop.call((now, effects) -> learner.logId(), LOOP_NANOS_MAX);
+        try {
+            catchUp.onHolding(peer, calls.at(peer).held(own).holding());
+        } catch (PeerSource.GoneException e) {
+            if (gone.contains(peer) && !snapshots.isEmpty() && snapshots.getFirst() > 0) {
+                catchUp.onHolding(peer, calls.at(peer).holdingOfEarlierVersion(snapshots));
+            }
         }
     }
 

@@ -30,6 +30,11 @@ public record PeerCalls(Supplier<PeerAddresses> addresses, ServiceCalls http, Pe
         return at(peer).origins(log, gap);
     }
 
+    /** Returns what a peer holds of a log. */
+    public HeldLog heldAt(URI peer, LogId log) throws IOException {
+        return at(peer).held(log);
+    }
+
     PeerSource at(String peer) {
         return at(URI.create(peer));
     }

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
  * gives an application's bytes. {@code GET /peer/retention} gives the limits that a new learner may take.
  * {@code GET /peer/stored} says how much of the log is on the disk. {@code GET /peer/erasures?after=&through=} gives a
- * part of the record of erasures.
+ * part of the record of erasures. {@code GET /peer/holding} gives a {@link HeldLog}.
  *
  * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
  * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
@@ -215,6 +215,12 @@ public final class PeerServer {
         StoreDamage damage = store.damage();
         long whole = damage == null ? store.stored() : damage.first() - 1;
         writeLines(checkpoints.store() == null ? Stream.empty() : Stream.of(Long.toString(whole)), exchange);
+    }
+
+    /** Writes what this learner holds of the log. */
+    public void holding(HeldLog held, PeerExchange exchange) throws IOException {
+        requireTrusted();
+        writeLines(held.toLines().stream(), exchange);
     }
 
     /** Writes the first spans of a record of erasures that cover any instance after one and up to another. */

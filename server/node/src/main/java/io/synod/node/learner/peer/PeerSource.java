@@ -11,7 +11,9 @@ import io.synod.node.learner.checkpoint.CheckpointDeletion;
 import io.synod.node.learner.log.StreamOrigins;
 import io.synod.node.learner.storage.ErasureLines;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.LogId;
+import io.synod.retention.Holding;
 import io.synod.runtime.thread.Scheduler;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -40,17 +42,17 @@ final class PeerSource {
         void accept(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException;
     }
 
-    /** The peer answers, but cannot serve the request. */
-    static class NotThereException extends IOException {
+    /** The peer, or a proxy before it, cannot serve the request now. That says nothing about what the peer has. */
+    static final class UnavailableException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        NotThereException(String message) {
+        UnavailableException(String message) {
             super(message);
         }
     }
 
     /** The peer no longer has the requested data, or never had it. */
-    static final class GoneException extends NotThereException {
+    static final class GoneException extends IOException {
         private static final long serialVersionUID = 1L;
 
         GoneException(String message) {
@@ -67,6 +69,7 @@ final class PeerSource {
         }
     }
 
+    private static final String LOG_CALL = "/peer/log?from=";
     private static final int CONNECT_MILLIS_MAX = 3_000;
     /** The longest time for which a peer may be silent, also in the middle of an answer. */
     private static final int SILENT_MILLIS_MAX = 10_000;
@@ -136,7 +139,7 @@ final class PeerSource {
      */
     long log(long from, LogConsumer consumer) throws IOException, InterruptedException {
         long next = from;
-        try (Answer answer = get("/peer/log?from=" + from);
+        try (Answer answer = get(LOG_CALL + from);
                 InputStream body = answer.body();
                 DataInputStream in = new DataInputStream(new BufferedInputStream(body, BUFFER_BYTES))) {
             LogId logId = logId(answer.response);
@@ -239,13 +242,49 @@ final class PeerSource {
 
     /** Returns the limits of retention that the peer passes on; none if its version is too old for that. */
     RetentionLimits retention() throws IOException {
+        return retention(RetentionLimits.NONE);
+    }
+
+    private RetentionLimits retention(RetentionLimits ofOldVersion) throws IOException {
         try (Answer answer = get("/peer/retention")) {
             return RetentionLimits.ofNote(String.join("\n", lines(answer)) + "\n");
         } catch (GoneException e) {
-            return RetentionLimits.NONE;
+            // A proxy without a route answers 404 too, but then it also fails a call that every version has.
+            var unused = checkpoints();
+            return ofOldVersion;
         } catch (IllegalArgumentException e) {
             throw new IOException("its retention cannot be understood: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns what the peer holds.
+     *
+     * @throws GoneException if the peer's version is 0.5.0 or earlier
+     * @throws IOException also if the peer has another log
+     */
+    HeldLog held(LogId log) throws IOException {
+        try (Answer answer = get("/peer/holding")) {
+            HeldLog held = HeldLog.ofLines(logId(answer.response), lines(answer));
+            if (held.log().isKnown()) {
+                requireLog(log, held.log());
+            }
+            return held;
+        }
+    }
+
+    /**
+     * Returns as much as a peer of 0.5.0 or earlier tells of its holding.
+     *
+     * @param snapshots the peer's {@link #snapshots}; at least one
+     */
+    Holding holdingOfEarlierVersion(List<Long> snapshots) throws IOException {
+        RetentionLimits kept = retention(RetentionLimits.DEFAULTS);
+        long first = snapshots.getFirst() + 1;
+        long last = snapshots.getLast() + 1;
+        return kept.equals(RetentionLimits.NONE) ? Holding.inMemory(first, last)
+                : new Holding(Holding.Store.SOUND, first, last, first, kept.toRetention(), ChosenLimits.NONE,
+                        kept.toRetention(), ChosenLimits.NONE);
     }
 
     /**
@@ -431,8 +470,11 @@ final class PeerSource {
                     + " paxos.security.http-token-file must hold a token that has the role reader there");
         }
         throw switch (status) {
-            case HttpURLConnection.HTTP_GONE, HttpURLConnection.HTTP_NOT_FOUND -> new GoneException(answer);
-            case HttpURLConnection.HTTP_UNAVAILABLE -> new NotThereException(answer);
+            case HttpURLConnection.HTTP_GONE -> new GoneException(answer);
+            // Every version has the call for the log, so only a proxy or another program can lack it.
+            case HttpURLConnection.HTTP_NOT_FOUND ->
+                    path.startsWith(LOG_CALL) ? new IOException(answer) : new GoneException(answer);
+            case HttpURLConnection.HTTP_UNAVAILABLE -> new UnavailableException(answer);
             default -> new IOException(answer);
         };
     }

@@ -2,10 +2,12 @@ package io.synod.node.learner.storage;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.Learner;
+import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogRetention;
 import io.synod.logging.Logger;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.retention.Holding;
 import io.synod.retention.LearnerRetention;
 import io.synod.retention.LogExtent;
 import io.synod.retention.Retention;
@@ -224,6 +226,24 @@ public final class KeptRetention {
     /** Returns how much of the log the store has. */
     public LogExtent extent() {
         return storage.store.extent();
+    }
+
+    /** Returns what the store holds, and by which limits. */
+    public Holding holding() {
+        View now = view;
+        LogExtent stored = extent();
+        long cut = stored.marks().firstKey();
+        StoreDamage damage = storage.store.damage();
+        long snapshot = cut == 0 ? 0
+                : storage.store.snapshots().stream().filter(at -> at >= cut).findFirst().orElse(cut);
+        return new Holding(damage != null && damage.last() >= cut ? Holding.Store.DAMAGED : Holding.Store.SOUND,
+                cut + 1, storage.store.stored(), snapshot + 1, now.log.isInLog() ? now.cluster : now.kept,
+                now.log.policy().ordered(), now.limits, stored.reach(learner.storing(), scheduler.currentTimeMillis()));
+    }
+
+    /** See {@link LearnerRetention#limitsAt}. */
+    public synchronized Retention limitsAt(Holding ahead) {
+        return machine.limitsAt(ahead);
     }
 
     /** Returns the part of the stored log that other limits of the cluster would drop now. */

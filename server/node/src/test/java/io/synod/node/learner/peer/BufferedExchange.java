@@ -1,7 +1,7 @@
 package io.synod.node.learner.peer;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.synod.node.learner.storage.KeptErasures;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,13 +42,18 @@ public final class BufferedExchange implements PeerExchange {
         return exchange.body.toByteArray();
     }
 
-    /** Answers as {@link #ask(PeerServer, HttpExchange)} does, and also for the record of erasures. */
-    public static byte[] ask(PeerServer server, KeptErasures erasures, HttpExchange http) throws IOException {
-        if (!http.getRequestURI().getPath().equals("/peer/erasures")) {
-            return ask(server, http);
-        }
+    /** Answers as {@link #ask(PeerServer, HttpExchange)} does, and also the calls that need the whole learner. */
+    public static byte[] ask(LearnerPart learner, HttpExchange http) throws IOException {
+        PeerServer server = learner.peerServer();
         BufferedExchange exchange = new BufferedExchange(http);
-        server.erasures(erasures, exchange.number("after"), exchange.number("through"), exchange);
+        switch (http.getRequestURI().getPath()) {
+            case "/peer/holding" -> server.holding(learner.held(), exchange);
+            case "/peer/erasures" -> server.erasures(learner.erasureRecord(), exchange.number("after"),
+                    exchange.number("through"), exchange);
+            default -> {
+                return ask(server, http);
+            }
+        }
         return exchange.body.toByteArray();
     }
 

@@ -238,6 +238,15 @@ class PeerTransferTests {
         }
     }
 
+    @Test
+    void aProxyWithoutARouteIsTakenNeitherForAnOldVersionNorForALossOfTheLog() {
+        server.removeContext("/peer");
+
+        assertThatThrownBy(source::retention).hasMessageContaining("answers 404");
+        assertThatThrownBy(() -> take(FIRST)).hasMessageContaining("answers 404")
+                .isNotInstanceOf(PeerSource.GoneException.class);
+    }
+
     private List<Bytes> take(long from) throws IOException, InterruptedException {
         List<Bytes> taken = new ArrayList<>();
         var _ = source.log(from, (_, first, batches) -> {

@@ -1,0 +1,107 @@
+package io.synod.catchup;
+
+import io.synod.catchup.CatchUpEffect.TakeSnapshot;
+import io.synod.protocol.ChosenLimits;
+import io.synod.retention.Holding;
+import io.synod.retention.Retention;
+import io.synod.role.Deterministic;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides to which snapshots a learner with a disk may skip (rule K6). A skip deletes the learner's log and leaves out
+ * the instances up to the snapshot, so only what peers state about their logs can justify it. Silence and errors
+ * justify nothing. Not thread-safe.
+ */
+@Deterministic
+public final class SkipGuard {
+
+    /** What the guard asks of the learner's service. */
+    public interface Keeper {
+        /** Returns the first instance in the learner's store, or its next instance if the store has none. */
+        long firstStored();
+
+        /** Returns the limits that the learner will run with once it is as far as a peer. */
+        Retention limitsAt(Holding ahead);
+
+        /** Returns the instance up to which an operator has given the log up; 0 for none. */
+        long skipThrough();
+    }
+
+    private final Keeper keeper;
+    private final Map<String, Holding> holdings = new LinkedHashMap<>();
+
+    public SkipGuard(Keeper keeper) {
+        this.keeper = keeper;
+    }
+
+    /** Forgets what the peers have stated, since each round asks them anew. */
+    void clear() {
+        holdings.clear();
+    }
+
+    void onHolding(String peer, Holding holding) {
+        holdings.put(peer, holding);
+    }
+
+    /**
+     * Removes the offers that the learner must not take.
+     *
+     * @param offers the snapshots beyond the learner, the earliest first
+     * @param next the instance that the learner needs
+     * @param members the peers that belong to the cluster
+     */
+    void restrict(List<TakeSnapshot> offers, long next, List<String> members) {
+        // A peer that cannot name its snapshot might send any.
+        offers.removeIf(offer -> offer.instance() == 0);
+        Holding ahead = holdings.values().stream().filter(Holding::hasDisk)
+                .max(Comparator.comparingLong(Holding::last)).orElse(null);
+        Retention wanted = ahead == null ? Retention.ALL : keeper.limitsAt(ahead);
+        List<TakeSnapshot> justified = offers.stream().filter(offer -> hasDropped(offer.peer(), next, wanted)).toList();
+        long harmless = !justified.isEmpty() ? justified.getFirst().instance()
+                : !offers.isEmpty() && isGoneEverywhere(next, wanted, members) ? offers.getFirst().instance() : 0;
+        long through = Math.max(harmless, keeper.skipThrough());
+        offers.removeIf(offer -> offer.instance() > through && !justified.contains(offer));
+    }
+
+    /** A damaged peer does not count, since it offers only the snapshots after its damage. */
+    private boolean hasDropped(String peer, long next, Retention wanted) {
+        Holding holding = holdings.get(peer);
+        return holding != null && holding.store() == Holding.Store.SOUND && holding.first() > next
+                && holding.satisfies(wanted);
+    }
+
+    /**
+     * The present limits do not explain the cuts of former, lower limits. If every member says that it lacks the
+     * instance, a learner that stores nothing loses nothing by beginning where they begin. A peer of 0.5.0 or earlier
+     * does not say how much it holds, so its cut is put down to a limit if there is one.
+     */
+    private boolean isGoneEverywhere(long next, Retention wanted, List<String> members) {
+        List<Holding> further = holdings.values().stream().filter(holding -> holding.last() >= next).toList();
+        long first = further.stream().mapToLong(Holding::first).min().orElse(0);
+        if (!holdings.keySet().containsAll(members) || first <= next || further.stream()
+                .noneMatch(holding -> holding.first() == first && holding.store() != Holding.Store.DAMAGED)) {
+            return false;
+        }
+        return further.stream().filter(holding -> holding.store() == Holding.Store.SOUND)
+                .anyMatch(holding -> keeper.firstStored() >= next
+                        ? !holding.isCutShortOf(wanted) || !holding.isCutShortOf(holding.policy())
+                        : holding.reach().equals(ChosenLimits.NONE) && !wanted.equals(Retention.ALL));
+    }
+
+    /** Says what a peer has stated, in words that follow its name. */
+    String describe(String peer) {
+        Holding holding = holdings.get(peer);
+        return holding == null ? "does not say what it holds" : holding.inWords();
+    }
+
+    /** Says how an operator lets the learner skip to a snapshot, and what that costs. */
+    String remedy(long next, long snapshot) {
+        long first = keeper.firstStored();
+        return "If no copy is left, a restart with paxos.learner.skip-through=" + snapshot + " gives up instances "
+                + next + " to " + snapshot
+                + (first < next ? ", and deletes instances " + first + " to " + (next - 1) + " from this learner" : "");
+    }
+}

@@ -1,0 +1,31 @@
+package io.synod.retention;
+
+import io.synod.protocol.ChosenLimits;
+
+/** Holdings of learners whose logs end with instance 100. */
+public final class Holdings {
+
+    public static final long UNLIMITED = Long.MAX_VALUE;
+
+    private Holdings() {}
+
+    /** Returns a sound log, of which the cluster keeps some instances and the learner at most some. */
+    public static Holding from(long first, long policy, long own) {
+        return of(Holding.Store.SOUND, first, policy, own);
+    }
+
+    /** Returns a sound log of a learner that keeps everything. */
+    public static Holding from(long first) {
+        return from(first, UNLIMITED, UNLIMITED);
+    }
+
+    /** The marks of the returned log are five instances apart. */
+    public static Holding of(Holding.Store store, long first, long policy, long own) {
+        return new Holding(store, first, 100, first, instances(policy), ChosenLimits.NONE, instances(own),
+                new ChosenLimits(1, 1, 101 - first + 10));
+    }
+
+    public static Retention instances(long limit) {
+        return new Retention(limit, UNLIMITED, UNLIMITED);
+    }
+}

@@ -1,0 +1,77 @@
+package io.synod.simulation.learner;
+
+import io.synod.simulation.failure.Checks;
+import io.synod.simulation.world.ClusterListener;
+import io.synod.simulation.world.EventQueue;
+import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Trace;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Checks that a learner with a disk skips only what retention has dropped or an operator has given up (rule K6). It
+ * also plays that operator, who follows the advice in the status of a learner that has waited for seconds.
+ */
+public final class SkipCheck implements ClusterListener {
+
+    private static final long LOOK_NANOS = 2_000_000_000L;
+    private static final Pattern ADVICE = Pattern.compile("skip-through=(\\d+)");
+
+    private final EventQueue events;
+    private final LearnerHttp http;
+    private final Checks checks;
+    private final Trace trace;
+    /** By learner: the instance up to which the operator has given the log up, until the learner has skipped. */
+    private final Map<Integer, Long> givenUp = new HashMap<>();
+    /** By learner: the last instance that it had delivered when it was seen waiting. */
+    private final Map<Integer, Long> waitedAt = new HashMap<>();
+    /** The highest instance that any learner has rightly dropped or skipped. */
+    private long dropped;
+
+    public SkipCheck(EventQueue events, LearnerHttp http, Checks checks, Trace trace) {
+        this.events = events;
+        this.http = http;
+        this.checks = checks;
+        this.trace = trace;
+    }
+
+    @Override
+    public void start() {
+        events.after(LOOK_NANOS, () -> {
+            http.running().stream().filter(service -> service.learner().progress().needsPeer()).forEach(this::look);
+            start();
+        });
+    }
+
+    private void look(HostedLearner service) {
+        int id = service.learner().id();
+        String detail = String.valueOf(service.learner().view(service.host().localNanos()).detail());
+        Matcher advice = ADVICE.matcher(detail);
+        Long delivered = service.learner().delivered();
+        if (advice.find() && delivered.equals(waitedAt.put(id, delivered))) {
+            trace.record("the operator gives up what " + service.host() + " waits for: " + detail);
+            givenUp.put(id, Long.valueOf(advice.group(1)));
+        }
+    }
+
+    /** Returns a learner's {@code paxos.learner.skip-through}. */
+    long skipThrough(int learner) {
+        return givenUp.getOrDefault(learner, 0L);
+    }
+
+    /** Retention has moved a learner's first instance. */
+    void cut(long first) {
+        dropped = Math.max(dropped, first - 1);
+    }
+
+    /** A learner with a disk that needed an instance continues after a snapshot instead. */
+    void skips(Host host, long needed, long snapshot) {
+        checks.that(needed <= dropped || snapshot <= skipThrough(host.id()), "K6",
+                "%s skips instances %d to %d, which retention has not dropped and nobody has given up", host, needed,
+                snapshot);
+        dropped = Math.max(dropped, snapshot);
+        givenUp.remove(host.id());
+    }
+}
