@@ -586,11 +586,21 @@ public class Proposer implements Role {
      *     needs, and their answers take that long to arrive
      */
     public int change(MembershipChange change, int distance, long nowNanos) throws MembershipChange.RefusedException {
-        PhaseOne won = phaseOne;
-        Membership next = changes.check(change, members(nowNanos),
-                acceptor -> won == null ? StorageId.UNKNOWN : won.latestStoreOf(acceptor), nowNanos);
+        Membership next = check(change, nowNanos);
         leadership.change(new LogEntry.Members(distance, next));
         return next.number();
+    }
+
+    /** Returns the membership that {@link #change} would propose now, or throws as it would, and proposes nothing. */
+    public Membership check(MembershipChange change, long nowNanos) throws MembershipChange.RefusedException {
+        PhaseOne won = phaseOne;
+        return changes.check(change, members(nowNanos),
+                acceptor -> won == null ? StorageId.UNKNOWN : won.latestStoreOf(acceptor), nowNanos);
+    }
+
+    /** Returns the highest instance that an acceptor is known to have trimmed. */
+    public long trimmed() {
+        return known.trimmed();
     }
 
     /**

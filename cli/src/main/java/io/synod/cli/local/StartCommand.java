@@ -101,7 +101,7 @@ public final class StartCommand implements Callable<Integer> {
     /** A cluster that runs takes in new members one by one. */
     private int addMembers(DataDirectory directory, ClusterPlan plan) {
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        LocalMembers members = new LocalMembers(directory, null, progress, Duration.ofSeconds(timeoutSeconds));
+        LocalMembers members = new LocalMembers(directory, null, progress, Duration.ofSeconds(timeoutSeconds), false);
         List<ServiceName> added = new ArrayList<>();
         for (int id = plan.count(type); id < count; id++) {
             ServiceName service = new ServiceName(type, id);

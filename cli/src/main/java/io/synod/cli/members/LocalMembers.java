@@ -30,13 +30,19 @@ public final class LocalMembers {
     private final @Nullable Path tokenFile;
     private final Progress progress;
     private final Duration deadline;
+    private final boolean mayLoseLog;
 
-    /** @param deadline how long one change may take */
-    public LocalMembers(DataDirectory data, @Nullable Path tokenFile, Progress progress, Duration deadline) {
+    /**
+     * @param deadline how long one change may take
+     * @param mayLoseLog whether a learner may leave with the last copy of a part of the log
+     */
+    public LocalMembers(DataDirectory data, @Nullable Path tokenFile, Progress progress, Duration deadline,
+            boolean mayLoseLog) {
         this.data = data;
         this.tokenFile = tokenFile;
         this.progress = progress;
         this.deadline = deadline;
+        this.mayLoseLog = mayLoseLog;
     }
 
     /** Starts a process unless it runs, and makes it a member; if that is refused, it is stopped again. */
@@ -152,7 +158,7 @@ public final class LocalMembers {
 
     private MembersCalls calls() {
         ClusterFile file = ClusterFile.read(data.planFile());
-        return new MembersCalls(file, file.calls(tokenFile), deadline, progress::state);
+        return new MembersCalls(file, file.calls(tokenFile), deadline, progress::state).confirming(mayLoseLog);
     }
 
     private static NodeId nodeOf(ServiceName service) {

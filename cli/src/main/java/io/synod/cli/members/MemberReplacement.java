@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class MemberReplacement {
 
     private static final long LOOK_MILLIS = 500;
+    /** Each attempt at a removal leaves a line in the audit log. */
+    private static final long COPY_LOOK_MILLIS = 2_000;
 
     private final MembersCalls members;
     private final Progress progress;
@@ -106,7 +108,13 @@ final class MemberReplacement {
         boolean hasLog = learners.stream().anyMatch(one -> one.node().equals(former) && !one.isSilent());
         if (othersHaveLog || !hasLog) {
             // No membership has both nodes, so the quorums stay as they are, and nothing waits for a dead member.
-            return change(put, former);
+            try {
+                return change(put, former);
+            } catch (CommandFailure e) {
+                if (!hasLog || !isLastCopy(e)) {
+                    throw e;
+                }
+            }
         }
         progress.line(next + " is added first, since it can take the log only from " + former
                 + ". If this command is interrupted after that, 'synod members remove' completes the replacement");
@@ -120,7 +128,30 @@ final class MemberReplacement {
                                     + former + " by 'synod members remove'",
                             e);
         }
-        return change(null, former);
+        return removeOnceCopied(former, next);
+    }
+
+    /** The other learners can complete a change while the new one is still taking the log. */
+    private Members removeOnceCopied(NodeId former, NodeId next) {
+        while (true) {
+            try {
+                return change(null, former);
+            } catch (CommandFailure e) {
+                if (!isLastCopy(e)) {
+                    throw e;
+                }
+                if (!members.hasTimeLeft()) {
+                    throw new CommandFailure(ExitStatus.UNKNOWN, next + " was added, and 'synod members remove'"
+                            + " completes the replacement once it has the log. So far " + e.getMessage(), e);
+                }
+            }
+            progress.state("waiting until " + next + " has the log of " + former);
+            Pause.millis(COPY_LOOK_MILLIS);
+        }
+    }
+
+    private static boolean isLastCopy(CommandFailure failure) {
+        return failure.getCause() instanceof MembersCalls.LastCopyException;
     }
 
     /** Refuses to replace a working member with itself, since the operator would then switch off its host. */

@@ -100,6 +100,9 @@ public final class MembersCommand implements Callable<Integer> {
                     + "majorities, otherwise unchanged)")
     private @Nullable Integer phase2;
 
+    @Option(names = "--yes", description = "let a learner or replica leave with the last copy of a part of the log")
+    private boolean confirmed;
+
     @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
             description = "how long to wait until a change is complete (default: 60s)")
     private Duration deadline = Duration.ofSeconds(60);
@@ -116,7 +119,11 @@ public final class MembersCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
         ClusterFile file = cluster.read();
-        MembersCalls calls = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
+        if (confirmed && (action == null || action == Action.add || action == Action.lead)) {
+            throw new CommandFailure(ExitStatus.USAGE, "only remove, replace and move take --yes");
+        }
+        MembersCalls calls =
+                new MembersCalls(file, cluster.calls(file), deadline, progress::state).confirming(confirmed);
         Members members = action == null ? calls.look()
                 : action == Action.lead ? calls.lead(leaderId()) : change(action, calls, progress);
         // The file of a cluster on this host has just been changed with the members.
@@ -157,8 +164,8 @@ public final class MembersCommand implements Callable<Integer> {
                     what + " takes " + (where == null ? "the new" : "no") + " HOST:PORT");
         }
         if (!cluster.isRemote() && where == null) {
-            LocalMembers local =
-                    new LocalMembers(DataDirectory.of(cluster.directory()), cluster.tokenFile(), progress, deadline);
+            LocalMembers local = new LocalMembers(DataDirectory.of(cluster.directory()), cluster.tokenFile(), progress,
+                    deadline, confirmed);
             return what == Action.add ? local.add(service, phase1, phase2)
                     : what == Action.replace ? local.replace(service, phase1, phase2)
                             : local.remove(service, phase1, phase2);

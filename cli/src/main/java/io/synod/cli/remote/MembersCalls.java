@@ -37,6 +37,11 @@ public final class MembersCalls {
     private static final int GATEWAY_TIMEOUT = 504;
     private static final List<Integer> REFUSED = List.of(401, 403, CONFLICT);
 
+    /** Is the cause of a refusal if a learner would leave with the last copy of a part of the log. */
+    public static final class LastCopyException extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
+
     private final ServiceCalls calls;
     private final long endNanos;
     private final Consumer<String> progress;
@@ -46,6 +51,7 @@ public final class MembersCalls {
      */
     private ClusterFile cluster;
     private @Nullable JsonCalls leader;
+    private boolean mayLoseLog;
 
     /**
      * Makes calls that end together.
@@ -58,6 +64,17 @@ public final class MembersCalls {
         this.calls = calls;
         this.endNanos = System.nanoTime() + deadline.toNanos();
         this.progress = progress;
+    }
+
+    /** Sets whether a learner may leave with the last copy of a part of the log, and returns these calls. */
+    public MembersCalls confirming(boolean isConfirmed) {
+        mayLoseLog = isConfirmed;
+        return this;
+    }
+
+    /** Returns whether the deadline of these calls is still ahead. */
+    public boolean hasTimeLeft() {
+        return System.nanoTime() - endNanos <= 0;
     }
 
     /** Returns what the proposer says that leads; of another, if none does. */
@@ -137,6 +154,9 @@ public final class MembersCalls {
                 body.put(name, value.toString());
             }
         });
+        if (mayLoseLog) {
+            body.put("confirm", true);
+        }
         awaitComplete();
         int number = 0;
         while (true) {
@@ -205,7 +225,7 @@ public final class MembersCalls {
 
     /** @param number the number of the proposed membership; 0 if nothing was proposed */
     private void requireTimeLeft(int number, String obstacle) {
-        if (System.nanoTime() - endNanos > 0) {
+        if (!hasTimeLeft()) {
             throw number == 0 ? new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + obstacle)
                     : new CommandFailure(ExitStatus.UNKNOWN, "not complete yet: " + obstacle
                             + "; 'synod members' says how it stands, and the same command goes on with it");
@@ -250,6 +270,9 @@ public final class MembersCalls {
             JsonCalls.Answer answer = rest.post(PATH, request, ANSWER_MAX);
             if (answer.isOk()) {
                 return OptionalInt.of(answer.as(ProposedChange.class).number());
+            }
+            if (answer.body().path("lastCopy").asBoolean(false)) {
+                throw new CommandFailure(ExitStatus.REFUSED, answer.problem(), new LastCopyException());
             }
             if (answer.status() == CONFLICT && !takesChanges(look(rest))) {
                 return OptionalInt.empty();

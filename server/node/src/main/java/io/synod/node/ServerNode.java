@@ -14,6 +14,7 @@ import io.synod.logging.Logger;
 import io.synod.node.acceptor.AcceptorPart;
 import io.synod.node.client.ClientPart;
 import io.synod.node.client.RemoteLearners;
+import io.synod.node.learner.HoldingSurvey;
 import io.synod.node.learner.LearnerHost;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.newlog.EndedLogNotes;
@@ -124,11 +125,13 @@ public final class ServerNode implements AutoCloseable {
         if (acceptor != null) {
             parts.add(new AcceptorPart(core, acceptor));
         }
+        LearnerPart learnerPart = learner == null ? null : new LearnerPart(LearnerHost.of(core, calls), learner);
         if (proposer != null) {
-            parts.add(new ProposerPart(core, proposer, transport.peers()));
+            HoldingSurvey survey = new HoldingSurvey(core, calls, learnerPart);
+            parts.add(new ProposerPart(core, proposer, transport.peers(), survey::ask));
         }
-        if (learner != null) {
-            parts.add(new LearnerPart(LearnerHost.of(core, calls), learner));
+        if (learnerPart != null) {
+            parts.add(learnerPart);
         }
         if (client != null) {
             parts.add(new ClientPart(description, node, loop, client, new RemoteLearners(core, calls, null)));

@@ -149,7 +149,7 @@ class ClusterInOneJvmTests {
                 return true;
             }
             try {
-                calls.change(null, "replica-2", null, null, null, _ -> {});
+                calls.change(null, "replica-2", null, null, null, false, _ -> {});
             } catch (ProblemException e) {
                 assertThat(e).hasMessageFindingMatch("no proposer leads|leads: ask it|not decided yet");
             }

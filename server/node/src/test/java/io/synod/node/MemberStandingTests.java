@@ -75,7 +75,7 @@ class MemberStandingTests {
     }
 
     private static void move(InProcessCluster cluster, String place) throws InterruptedException {
-        int number = leader(cluster).change(place, null, null, null, null, _ -> {}).number();
+        int number = leader(cluster).change(place, null, null, null, null, false, _ -> {}).number();
         until(() -> leader(cluster).members().number() == number && leader(cluster).members().waitsFor() == null);
     }
 

@@ -56,7 +56,7 @@ final class ClusterGrowth {
             return;
         }
         try {
-            node.proposer().members().change(others, null, null, null, null, request -> {});
+            node.proposer().members().change(others, null, null, null, null, false, request -> {});
             log.info("The log of this single node grows by {}", others);
         } catch (ProblemException e) {
             String why = String.valueOf(e.getMessage());

@@ -97,18 +97,19 @@ public final class OperatorApi {
                     "The quorum of phase 1 after the change; by default it stays, or stays a majority"))
             .parameter(integer(BODY, "phase2", "The same for phase 2"))
             .parameter(integer(BODY, "level", "The protocol level to raise the cluster to"))
+            .parameter(flag(BODY, "confirm", "Lets a learner leave with the last copy of a part of the log"))
             .body(new Content(Call.JSON, null, "{'put':'acceptor-3=10.0.0.4:7003','remove':'acceptor-1'}"))
             .answer(200, "Proposed", json(ProposedChange.class, "{'number':2}"))
             .problem(400, "A node or an address cannot be read",
                     "'x' is no node; must be a role and an id, such as acceptor-3", BAD_REQUEST)
             .problem(409,
                     "This proposer does not lead, another change is under way, a node is not heard, or the change is"
-                            + " not allowed",
+                            + " not allowed. The member lastCopy is true if only confirm is missing",
                     "the cluster is already as requested: nothing would change",
                     MEMBERS_STAY)
             .handledBy(served -> request -> request.json(served.node().proposer().members().change(request.find("put"),
                     request.find("remove"), request.integer("phase1"), request.integer("phase2"),
-                    request.integer("level"), request::audit)));
+                    request.integer("level"), request.flag("confirm"), request::audit)));
 
     static final Call MOVE_LEADER = new Call("POST", "/actuator/members/leader", "moveLeader",
             "Have the leader hand over to another proposer")

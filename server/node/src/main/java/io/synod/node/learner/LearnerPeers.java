@@ -15,6 +15,8 @@ import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the HTTP addresses of the other learners, from {@code paxos.learner.peers} or else from the present members'
@@ -46,16 +48,30 @@ final class LearnerPeers implements Supplier<PeerAddresses> {
         List<URI> members = new ArrayList<>();
         List<URI> removed = new ArrayList<>();
         for (Member other : known.learners()) {
-            PeerAddress address = other.address().isEmpty()
-                    ? description.cluster().addresses().get(description.layout().learner(other.id()))
-                    : PeerAddress.parse(other.address());
+            URI address = addressOf(other);
             if (other.id() != description.id() && address != null) {
-                String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
                 List<URI> peers = known.newest().learners().contains(other) ? members : removed;
-                peers.add(URI.create(scheme + "://" + host + ":" + (address.port() + NodeType.HTTP_ABOVE_UDP)));
+                peers.add(address);
             }
         }
         return new PeerAddresses(members, removed);
+    }
+
+    /** Returns the addresses at which to look for some learners. Configured addresses do not say whose they are. */
+    List<URI> of(List<Member> learners) {
+        return configured.isEmpty() ? learners.stream().flatMap(one -> Stream.ofNullable(addressOf(one))).toList()
+                : List.copyOf(configured);
+    }
+
+    private @Nullable URI addressOf(Member learner) {
+        PeerAddress address = learner.address().isEmpty()
+                ? description.cluster().addresses().get(description.layout().learner(learner.id()))
+                : PeerAddress.parse(learner.address());
+        if (address == null) {
+            return null;
+        }
+        String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
+        return URI.create(scheme + "://" + host + ":" + (address.port() + NodeType.HTTP_ABOVE_UDP));
     }
 
     private static URI peer(String property, String text) {

@@ -33,14 +33,24 @@ public final class MemberCalls {
     private static final long HEAR_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final long LOOK_MILLIS = 50;
 
-    private record Attempt(int number, @Nullable RefusedException refused) {}
+    /** How one attempt at a change has ended. */
+    private sealed interface Attempt {}
+
+    private record Proposed(int number) implements Attempt {}
+
+    private record Refused(RefusedException why) implements Attempt {}
+
+    /** The proposer would make the change, but the learners must first be asked what they hold. */
+    private record Checked(Membership present, Membership next, long trimmed) implements Attempt {}
 
     private final EventLoop loop;
     private final Node node;
     private final Proposer proposer;
     private final PeerDirectory peers;
+    private final LeavingLearners leaving;
 
-    MemberCalls(EventLoop loop, Node node, Proposer proposer, PeerDirectory peers) {
+    MemberCalls(EventLoop loop, Node node, Proposer proposer, PeerDirectory peers, LeavingLearners leaving) {
+        this.leaving = leaving;
         this.loop = loop;
         this.node = node;
         this.proposer = proposer;
@@ -69,11 +79,13 @@ public final class MemberCalls {
      * @param phase1 the phase-1 quorum after the change; null keeps it, or keeps it a majority
      * @param phase2 the same for phase 2
      * @param level the protocol level to raise the cluster to; null keeps the present one
+     * @param mayLoseLog whether a learner may leave with the last copy of a part of the log (rule K7)
      * @param audit receives the request in words, once the request is parsed
      * @throws ProblemException if the change cannot be read or made, or if the loop does not answer
      */
     public ProposedChange change(@Nullable String put, @Nullable String remove, @Nullable Integer phase1,
-            @Nullable Integer phase2, @Nullable Integer level, Consumer<String> audit) throws InterruptedException {
+            @Nullable Integer phase2, @Nullable Integer level, boolean mayLoseLog, Consumer<String> audit)
+            throws InterruptedException {
         if (level != null && !node.settings().levels().speaks(level)) {
             throw ProblemException.conflict(ProblemType.MEMBERS_STAY, node.settings().nodeId() + " speaks "
                     + node.settings().levels().inWords() + ", and no protocol level " + level);
@@ -85,50 +97,80 @@ public final class MemberCalls {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
         audit.accept("put=" + change.put().stream().map(place -> place.node() + "=" + place.address()).toList()
-                + " remove=" + change.removed() + (level == null ? "" : " level=" + level));
+                + " remove=" + change.removed() + (level == null ? "" : " level=" + level)
+                + (mayLoseLog ? " confirmed" : ""));
         try {
-            Attempt attempt = attempt(change);
-            RefusedException refused = attempt.refused();
-            if (refused != null) {
-                throw ProblemException.conflict(ProblemType.MEMBERS_STAY, String.valueOf(refused.getMessage()));
-            }
-            return new ProposedChange(attempt.number());
+            return new ProposedChange(propose(change, mayLoseLog));
         } catch (LoopUnavailableException e) {
             throw ProblemException.unavailable(e);
         }
     }
 
     /** Proposes the change, again and again while a node that must be heard has not answered. */
-    private Attempt attempt(MembershipChange change) throws InterruptedException {
+    private int propose(MembershipChange change, boolean mayLoseLog) throws InterruptedException {
         long endNanos = System.nanoTime() + HEAR_NANOS_MAX;
         List<NodeId> notMoved =
                 loop.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
         if (!notMoved.isEmpty()) {
-            return new Attempt(0, new RefusedException(notMoved.getFirst()
+            throw ProblemException.conflict(ProblemType.MEMBERS_STAY, notMoved.getFirst()
                     + " still runs at its old address, and the new one is no other name of that address: stop it there,"
-                    + " and start it at the new address first"));
+                    + " and start it at the new address first");
         }
+        // The learners' answers hold only for the membership about which they were asked.
+        int clearedThrough = mayLoseLog ? Integer.MAX_VALUE : 0;
         while (true) {
             boolean isLast = System.nanoTime() - endNanos > 0;
-            Attempt attempt = loop.call((nowNanos, effects) -> {
-                change.put().stream().filter(place -> !place.address().isEmpty())
-                        .forEach(place -> node.expect(place.node(), place.address()));
-                try {
-                    return new Attempt(proposer.change(change, Memberships.ALPHA, nowNanos), null);
-                } catch (RefusedException e) {
-                    if (!e.isPassing() || isLast) {
-                        Membership present = proposer.members(nowNanos).members();
-                        change.put().forEach(place -> node.expect(place.node(), present.addressOf(place.node())));
-                        proposer.forgetProbes();
-                    }
-                    return new Attempt(0, e);
+            switch (attempt(change, clearedThrough)) {
+                case Proposed(int number) -> {
+                    return number;
                 }
-            }, ANSWER_NANOS_MAX);
-            if (attempt.refused() == null || !attempt.refused().isPassing() || isLast) {
-                return attempt;
+                case Refused(RefusedException why) -> {
+                    if (!why.isPassing() || isLast) {
+                        throw giveUp(change, String.valueOf(why.getMessage()));
+                    }
+                    TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+                }
+                case Checked(Membership present, Membership next, long trimmed) -> {
+                    long askedNanos = System.nanoTime();
+                    String objection = leaving.objection(present, next, trimmed);
+                    if (objection != null) {
+                        throw giveUp(change, objection + ". Start the learners that are down, or add one with room for"
+                                + " the whole log and let it catch up. To give that part up, repeat the change with"
+                                + " --yes (\"confirm\":true)").with("lastCopy", true);
+                    }
+                    clearedThrough = next.number();
+                    // The answers to the proposer's probes may have expired meanwhile.
+                    endNanos += System.nanoTime() - askedNanos;
+                }
             }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
+    }
+
+    /** @param clearedThrough the number of the last membership that learners may leave for */
+    private Attempt attempt(MembershipChange change, int clearedThrough) {
+        return loop.call((nowNanos, effects) -> {
+            change.put().stream().filter(place -> !place.address().isEmpty())
+                    .forEach(place -> node.expect(place.node(), place.address()));
+            try {
+                Membership present = proposer.members(nowNanos).members();
+                Membership next = proposer.check(change, nowNanos);
+                return next.number() > clearedThrough && !LeavingLearners.of(present, next).isEmpty()
+                        ? new Checked(present, next, proposer.trimmed())
+                        : new Proposed(proposer.change(change, Memberships.ALPHA, nowNanos));
+            } catch (RefusedException e) {
+                return new Refused(e);
+            }
+        }, ANSWER_NANOS_MAX);
+    }
+
+    /** Sends datagrams to the present addresses again, and returns the refusal. */
+    private ProblemException giveUp(MembershipChange change, String why) {
+        return loop.call((nowNanos, effects) -> {
+            Membership present = proposer.members(nowNanos).members();
+            change.put().forEach(place -> node.expect(place.node(), present.addressOf(place.node())));
+            proposer.forgetProbes();
+            return ProblemException.conflict(ProblemType.MEMBERS_STAY, why);
+        }, ANSWER_NANOS_MAX);
     }
 
     private List<Place> places(@Nullable String text) {

@@ -1,5 +1,6 @@
 package io.synod.node.proposer;
 
+import static io.synod.cluster.property.PaxosProperties.ACCEPTOR_STORAGE;
 import static io.synod.cluster.property.PaxosProperties.BATCH_INTERVAL_PER_CLIENT;
 import static io.synod.cluster.property.PaxosProperties.BYTES_IN_FLIGHT_MAX;
 import static io.synod.cluster.property.PaxosProperties.INSTANCES_IN_FLIGHT_MAX;
@@ -12,6 +13,7 @@ import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PropertyValues;
+import io.synod.cluster.property.StorageKind;
 import io.synod.logging.Logger;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -42,11 +44,12 @@ public final class ProposerPart implements RolePart {
     private final MemberCalls members;
     private final LeaderCalls leader;
 
-    public ProposerPart(NodeCore core, Proposer role, PeerDirectory peers) {
+    public ProposerPart(NodeCore core, Proposer role, PeerDirectory peers, LeavingLearners.Survey survey) {
         this.probe = new ProposerProbe(role);
         this.statusLogger =
                 new ProposerStatusLogger(core.description().id(), core.statusLog(ProposerStatusLogger.class));
-        this.members = new MemberCalls(core.loop(), core.node(), role, peers);
+        this.members = new MemberCalls(core.loop(), core.node(), role, peers, new LeavingLearners(survey,
+                core.description().properties().get(ACCEPTOR_STORAGE) == StorageKind.DURABLE));
         this.leader = new LeaderCalls(core.loop(), role, core.description().timing().leaderTimeout());
     }
 

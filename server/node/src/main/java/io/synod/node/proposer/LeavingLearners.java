@@ -1,0 +1,59 @@
+package io.synod.node.proposer;
+
+import io.synod.logging.Logger;
+import io.synod.protocol.NodeId;
+import io.synod.protocol.membership.Membership;
+import io.synod.retention.Holding;
+import io.synod.retention.RemovalGuard;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the learners what they hold before one of them leaves, and lets a {@link RemovalGuard} judge. Thread-safe. */
+public final class LeavingLearners {
+
+    private static final Logger log = Logger.of(LeavingLearners.class);
+
+    /** Carries the questions. */
+    @FunctionalInterface
+    public interface Survey {
+        /** Returns the holdings of those learners that answer in time. A learner that moves is asked where it goes. */
+        Map<NodeId, Holding> ask(Membership present, Membership next) throws InterruptedException;
+    }
+
+    private final Survey survey;
+    private final boolean presumesDisks;
+
+    /** @param presumesDisks whether a learner that does not answer is taken to have a disk */
+    LeavingLearners(Survey survey, boolean presumesDisks) {
+        this.survey = survey;
+        this.presumesDisks = presumesDisks;
+    }
+
+    /** Returns the learners that a change removes or moves. */
+    static List<NodeId> of(Membership present, Membership next) {
+        return present.layout().learnerNodes().stream().filter(learner -> !next.nodes().contains(learner)
+                || !present.addressOf(learner).equals(next.addressOf(learner))).toList();
+    }
+
+    /**
+     * Returns why a change must not be made; null if it may.
+     *
+     * @param trimmed the instance up to which only learners have the log
+     */
+    @Nullable
+    String objection(Membership present, Membership next, long trimmed) throws InterruptedException {
+        Map<NodeId, Holding> holdings = survey.ask(present, next);
+        if (holdings.isEmpty()) {
+            // Earlier versions needed no way from a proposer to the learners' HTTP ports.
+            log.warn("No learner tells this proposer what it holds, so {} may take the last copy of the log's beginning"
+                    + " out of the cluster: keep the data until 'synod retention' shows another copy. To ask, a"
+                    + " proposer needs the learners' paxos.security.http-token-file and paxos.learner.peers",
+                    of(present, next));
+            return null;
+        }
+        RemovalGuard guard = new RemovalGuard(next.layout().learnerNodes(), holdings, trimmed, presumesDisks);
+        return of(present, next).stream().map(guard::objection).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+}
