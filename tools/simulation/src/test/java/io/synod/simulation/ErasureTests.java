@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random erasures keep the rules E1 to E6, E8 and E9, and each mutant of those rules is caught. */
-@Tag("long")
+@Tag("slow")
 class ErasureTests {
 
     private static final int SEEDS = Seeds.shareOf(300);
@@ -62,6 +62,7 @@ class ErasureTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("long")
     void aMutantIsCaught(String name, String failure, Roles mutant) {
         var _ = Mutants.requireCaught(name, mutant, Mutants.runs(Mix.ERASURES, MUTANT_SEEDS_MAX), failure);
     }

@@ -143,7 +143,7 @@ class SimulationTests {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void seedsThatOnceFailedPass() throws IOException {
         Map<String, Future<Result>> runs = new LinkedHashMap<>();
         try (ExecutorService executor = Executors.newFixedThreadPool(SeedRunner.defaultThreads())) {
