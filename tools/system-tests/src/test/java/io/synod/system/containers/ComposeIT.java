@@ -7,7 +7,7 @@ import io.synod.Append;
 import io.synod.Codec;
 import io.synod.Log;
 import io.synod.system.library.ExampleLoad;
-import io.synod.system.members.LastRelease;
+import io.synod.system.members.Release;
 import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
 import io.synod.system.support.Images;
@@ -73,11 +73,11 @@ class ComposeIT {
     }
 
     @Test
-    void theVolumesOfTheLastReleaseGetAConnectionString() throws Exception {
-        Path release = LastRelease.require(ComposeIT.class).root();
-        Images.buildOf(release, "last-release", List.of("replica", "client"));
+    void theVolumesOfVersion040GetAConnectionString() throws Exception {
+        Path release = Release.version040(ComposeIT.class).root();
+        Images.buildOf(release, "release-040", List.of("replica", "client"));
         Images.build(List.of("replica", "client"));
-        up(release.resolve(REPLICAS), "last-release");
+        up(release.resolve(REPLICAS), "release-040");
         String operator = compose("run --rm -T --entrypoint cat keys /etc/synod/operator/operator.token");
         Await.until("the release takes a value", SOON,
                 () -> Commands.run(SOON, List.of("curl", "-fsS", "-H", "Authorization: Bearer " + operator, "-H",

@@ -2,7 +2,7 @@ package io.synod.system.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.system.members.LastRelease;
+import io.synod.system.members.Release;
 import io.synod.system.support.Tags;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,8 @@ class KubernetesPodsIT {
 
     @Test
     void afterAnUpgradeOnlyAPodThatLivesAndProtectsTheQuorumWaits() {
-        Path chart = LastRelease.require(getClass()).root().resolve("deploy/helm/synod");
+        Release release = Release.last(getClass());
+        Path chart = release.root().resolve("deploy/helm/synod");
         try (Kubernetes cluster = new Kubernetes(getClass(), "upgrade"); KubernetesLoad load = new KubernetesLoad()) {
             cluster.run("helm install synod " + chart + " --set-string image.registry=" + Kubernetes.REGISTRY);
             cluster.run(ROLLED_OUT);
@@ -39,7 +40,7 @@ class KubernetesPodsIT {
             cluster.run(ROLLED_OUT);
 
             assertThat(cluster.run(SYNOD + "--version")).contains(version);
-            assertThat(cluster.run(SYNOD + "upgrade")).contains("level 5 now");
+            assertThat(cluster.run(SYNOD + "upgrade")).contains(release.upgradeMessage());
             requireWhole(cluster, load);
 
             deleteTwoTogether(cluster, load);

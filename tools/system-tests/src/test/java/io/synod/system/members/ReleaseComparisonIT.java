@@ -26,12 +26,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Makes the same requests and runs the same commands with the last release and with this version. Each status, media
+ * Makes the same requests and runs the same commands with a release and with this version. Each status, media
  * type, header, field and metric that the release has shown must be shown again. More may be shown.
  */
 @Tag(Tags.MEMBERS)
@@ -88,12 +88,24 @@ class ReleaseComparisonIT {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"SPRING_MAIN_BANNERMODE=off", "MANAGEMENT_ENDPOINT_MEMBERS_ACCESS=read-only",
-            "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE=backup,rejoin,loggers"})
-    void allThatTheLastReleaseShowsIsShownAgain(String setting) throws IOException {
-        LastRelease release = LastRelease.require(getClass());
+    static List<String> settings() {
+        return List.of("SPRING_MAIN_BANNERMODE=off", "MANAGEMENT_ENDPOINT_MEMBERS_ACCESS=read-only",
+                "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE=backup,rejoin,loggers");
+    }
 
+    @ParameterizedTest
+    @MethodSource("settings")
+    void allThatTheLastReleaseShowsIsShownAgain(String setting) throws IOException {
+        requireShownAgain(Release.last(getClass()), setting);
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
+    void allThatVersion040ShowsIsShownAgain(String setting) throws IOException {
+        requireShownAgain(Release.version040(getClass()), setting);
+    }
+
+    private void requireShownAgain(Release release, String setting) throws IOException {
         Set<String> before = observe(release.script(), directory.resolve("before"), setting);
         Set<String> after = observe(Synod.root().resolve("synod"), directory.resolve("after"), setting);
 
