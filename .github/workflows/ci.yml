@@ -4,21 +4,30 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
+    inputs:
+      long:
+        description: Whether the long tier runs in place of the other two
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    # GitHub ends every job after 360 minutes.
+    timeout-minutes: ${{ inputs.long && 360 || 90 }}
     steps:
       - uses: actions/checkout@v5
         with:
+          # .ci/run builds earlier releases from the history.
+          fetch-depth: 0
           persist-credentials: false
       # The last version is the one on the path. It is the oldest Java that Maven may run on, and Maven must find the JDK 25.
       - uses: actions/setup-java@v5
@@ -40,7 +49,9 @@ jobs:
           grep -ohE '(eclipse-temurin|maven|prom/prometheus|grafana/grafana):[A-Za-z0-9._-]+' Dockerfile docker-compose.yml |
             sort -u | xargs -n 1 docker pull --quiet
       # The tests of power cuts and of lost datagrams need root.
-      - run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run
+      - run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run ${{ inputs.long && '--long' || '' }}
+        # This step ends before the job does, so that the reports of a run that hangs are still uploaded.
+        timeout-minutes: ${{ inputs.long && 345 || 80 }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
