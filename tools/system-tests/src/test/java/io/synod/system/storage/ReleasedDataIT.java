@@ -29,6 +29,7 @@ class ReleasedDataIT {
     private static final int PORT_OFFSET_OF_030 = 6_000;
     private static final int PORT_OFFSET_OF_040 = 6_500;
     private static final int PORT_OFFSET_OF_050 = 6_600;
+    private static final int PORT_OFFSET_OF_RELEASED_050 = 6_000;
 
     @TempDir
     private Path directory;
@@ -94,6 +95,46 @@ class ReleasedDataIT {
             }
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void aClusterOfVersion050ContinuesWithAllThatItHad() throws IOException, InterruptedException {
+        unpack("released-367a2001.tar.xz");
+        try (ProcessCluster cluster = ProcessCluster.resume(new Synod(directory), PORT_OFFSET_OF_RELEASED_050)) {
+            requireValuesOf050(cluster, "0");
+            requireValuesOf050(cluster, "1");
+            requireStateOf050(cluster);
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void aBackupOfVersion050IsRestoredWithAllThatItHad(@TempDir Path empty) throws IOException, InterruptedException {
+        unpack("released-367a2001.tar.xz");
+        try (ProcessCluster cluster = ProcessCluster.restored(empty, directory.resolve("backup"), "--acceptors", "1")) {
+            requireValuesOf050(cluster, "0");
+            requireStateOf050(cluster);
+        }
+    }
+
+    /** The archive's {@code values.jsonl} has what the release printed for the same command. */
+    private void requireValuesOf050(ProcessCluster cluster, String learner) throws IOException {
+        assertThat(cluster.synod().run("tail", "--from", "earliest", "--format", "json", "--learner", learner)
+                .requireOk().out().lines()).as("learner %s", learner)
+                .containsExactlyElementsOf(Files.readAllLines(directory.resolve("values.jsonl")));
+    }
+
+    private static void requireStateOf050(ProcessCluster cluster) {
+        assertThat(cluster.get("learner-0", "/api/checkpoints/latest").text()).isEqualTo("state at 40");
+        assertThat(cluster.submit("client-0", "order-4711", "with a key").text()).startsWith("{\"instance\":48,");
+        assertThat(cluster.synod().run("erasures").requireOk().out()).contains("guest-1");
+        assertThat(cluster.synod().run("tail", "--from", "earliest", "--stream", "repair-1").requireOk().out())
+                .hasLineCount(3).endsWith("step 2\n");
+        assertThat(cluster.get("learner-0", "/api/consumers/state?name=invoices").text())
+                .contains("\"position\":\"2106:0\"", "\"parked\":[{\"position\":\"2105:0\"");
+        assertThat(cluster.synod().run("submit", "and on").requireOk().out()).endsWith("\tand on\n");
+        assertThat(cluster.exceptionsLogged()).isEmpty();
     }
 
     /** The checkpoint has a snapshot of format 7, with a consumer that is owned and has parked a value. */
