@@ -32,7 +32,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The tests of projections on a real PostgreSQL, and those that need its locks, its crashes or JPA. */
-@Tag("long")
+@Tag("slow")
 class PostgresProjectionTests extends ProjectionTests {
 
     private static @Nullable Postgres postgres;

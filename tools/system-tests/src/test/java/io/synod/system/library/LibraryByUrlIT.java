@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The library with the connection string that {@code synod up} has written, at learners that are no replicas. */
 @Tag(Tags.LIBRARY)
+@Tag(Tags.SLOW)
 class LibraryByUrlIT extends LibraryScenarios {
 
     @Override

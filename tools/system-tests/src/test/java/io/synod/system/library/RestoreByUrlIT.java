@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application that is connected by URL outlives a restore, and a change of members. */
 @Tag(Tags.LIBRARY)
+@Tag(Tags.SLOW)
 @Timeout(240)
 class RestoreByUrlIT {
 

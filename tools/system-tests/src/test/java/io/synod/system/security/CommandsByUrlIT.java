@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of developers work from an empty folder, with only the connection string of a protected cluster. */
 @Tag(Tags.SECURITY)
+@Tag(Tags.SLOW)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // the fields are set before the first test
 class CommandsByUrlIT {

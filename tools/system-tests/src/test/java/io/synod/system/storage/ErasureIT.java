@@ -51,6 +51,7 @@ class ErasureIT {
     private record Written(Position first, Position keyed, Position last) {}
 
     @Test
+    @Tag(Tags.SLOW)
     void aMarkerLeavesEveryFileOfAClusterUnderLoadAndOfItsBackups() throws IOException {
         Path incremental = directory.resolve("incremental");
         List<JsonNode> expected;
