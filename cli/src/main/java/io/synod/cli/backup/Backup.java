@@ -75,7 +75,7 @@ public record Backup(Path path, BackupNote note) {
     public @Nullable RetentionLimits retention() throws IOException {
         Path file = path.resolve(RetentionLimits.NOTE);
         try {
-            return Files.exists(file)
+            return Disk.exists(file)
                     ? RetentionLimits.ofNote(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
                     : null;
         } catch (IllegalArgumentException e) {

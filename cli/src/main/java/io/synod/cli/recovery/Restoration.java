@@ -100,7 +100,7 @@ final class Restoration implements AutoCloseable {
         if (ended) {
             throw Pause.interrupted();
         }
-        formerPlan = Files.exists(target.planFile()) ? Files.readAllBytes(target.planFile()) : null;
+        formerPlan = Disk.exists(target.planFile()) ? Files.readAllBytes(target.planFile()) : null;
         planned = true;
         target.write(plan);
         disk.sync(target.planFile());

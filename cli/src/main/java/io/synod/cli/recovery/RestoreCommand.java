@@ -28,7 +28,6 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -201,8 +200,8 @@ public final class RestoreCommand implements Callable<Integer> {
         return Restoration.plan(note, acceptors, portOffset);
     }
 
-    private static void requireNoCluster(DataDirectory target) {
-        if (Files.exists(target.stores()) || !target.living().isEmpty()) {
+    private static void requireNoCluster(DataDirectory target) throws IOException {
+        if (Disk.exists(target.stores()) || !target.living().isEmpty()) {
             throw new CommandFailure(ExitStatus.USAGE, "there is a cluster in " + target.path()
                     + ", and a backup is restored into a new one: give another --data");
         }

@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -80,13 +82,27 @@ public class Disk {
      * followed.
      */
     public static List<Path> tree(Path directory) throws IOException {
-        if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+        if (!exists(directory)) {
             return List.of();
         }
         try (Stream<Path> walk = Files.walk(directory)) {
             return walk.sorted().toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    /**
+     * Returns whether a file, a directory or a link has this path.
+     *
+     * @throws IOException if the disk does not say, which {@link Files#exists} would take for a missing file
+     */
+    public static boolean exists(Path path) throws IOException {
+        try {
+            var _ = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
         }
     }
 

@@ -113,7 +113,7 @@ public final class NewLogNote {
 
     private static Properties read(Path file) throws IOException {
         Properties note = new Properties();
-        if (Files.exists(file)) {
+        if (mayExist(file)) {
             String text = StoreFiles.read(file);
             List<String> lines = text.lines().toList();
             if (text.startsWith(CHECKSUM) && !lines.getFirst().equals(checksum(lines.subList(1, lines.size())))) {
@@ -122,6 +122,16 @@ public final class NewLogNote {
             note.load(new StringReader(text));
         }
         return note;
+    }
+
+    /**
+     * A node that took an unreadable note for a missing one would start in the former log. But a node without a store
+     * need not have a directory that it can enter.
+     */
+    private static boolean mayExist(Path file) {
+        Path directory = file.resolveSibling(".");
+        return Files.exists(file)
+                || Files.isDirectory(directory) && Files.isExecutable(directory) && !Files.notExists(file);
     }
 
     private static String supersedes(Properties former, String name, String value) {

@@ -239,7 +239,8 @@ public final class NewLogs {
 
     private static void move(Path from, Path to, List<String> folders) throws IOException {
         for (String folder : folders) {
-            if (Files.exists(from.resolve(folder))) {
+            // A folder that cannot be examined must not be skipped, since a staged backup is deleted afterwards.
+            if (!Files.notExists(from.resolve(folder))) {
                 StoreFiles.move(from.resolve(folder), to.resolve(folder));
             }
         }

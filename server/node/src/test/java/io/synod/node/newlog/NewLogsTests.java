@@ -90,6 +90,15 @@ class NewLogsTests {
                 addresses.get(0) + ",-," + addresses.get(2));
     }
 
+    @Test
+    void aNoteThatCannotBeExaminedIsNotTakenForAMissingOne() throws IOException {
+        Path note = NewLogNote.file(configured());
+        Files.createDirectories(note.getParent());
+        Files.createSymbolicLink(note, note);
+
+        assertThatThrownBy(() -> NewLogNote.overrides(configured())).isInstanceOf(StoreUnusableException.class);
+    }
+
     /** The configured level is that of the cluster's first log, which was upgraded later. */
     @Test
     void theNewLogIsFormedAtTheLevelThatWasOrdered() throws IOException {
