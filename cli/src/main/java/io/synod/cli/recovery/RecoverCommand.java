@@ -24,6 +24,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -191,7 +192,7 @@ public final class RecoverCommand implements Callable<Integer> {
         LocalServices http = new LocalServices(directory.calls(), Duration.ofSeconds(2));
         Supplier<SurvivingLog> look =
                 () -> new SurvivingLog(ClusterState.read(directory, plan, http), lost, lostLearners,
-                        learner -> Files.exists(directory.learnerDirectory(learner).resolve(BackupLayout.STORE)));
+                        learner -> mayHaveStore(directory.learnerDirectory(learner)));
         SurvivingLog found = look.get();
         found.requireRecoverable();
         requireYes(found, List.of());
@@ -207,6 +208,12 @@ public final class RecoverCommand implements Callable<Integer> {
         StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAll();
         UpCommand.print(directory, next, spec.commandLine().getOut());
         return continuation;
+    }
+
+    /** A store that cannot be read now, or that lies behind a link to a missing volume, may have the longest log. */
+    static boolean mayHaveStore(Path learnerDirectory) {
+        return Files.isSymbolicLink(learnerDirectory) && !Files.exists(learnerDirectory)
+                || !Files.notExists(learnerDirectory.resolve(BackupLayout.STORE), LinkOption.NOFOLLOW_LINKS);
     }
 
     private void requireConsent(SurvivingLog surviving) {
@@ -270,7 +277,7 @@ public final class RecoverCommand implements Callable<Integer> {
             }
         }
         for (Path store : stores) {
-            if (Files.exists(store)) {
+            if (Disk.exists(store)) {
                 Path aside = Disk.unused(store.resolveSibling("lost-" + former.log() + "-" + store.getFileName()));
                 disk.move(store, aside);
                 progress.line("the former data of " + store.getFileName() + " stays in " + aside);

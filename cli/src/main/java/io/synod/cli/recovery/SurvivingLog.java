@@ -1,6 +1,7 @@
 package io.synod.cli.recovery;
 
 import io.synod.acceptor.view.AcceptorView;
+import io.synod.answer.LogSummary;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -158,6 +159,7 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
                 learners().stream().max(Comparator.comparingLong(ServiceState::delivered)).orElseThrow();
         lines.add("kept: all up to instance " + delivered() + ", which " + furthest.name()
                 + " has; lost, perhaps: what was decided after it");
+        lines.addAll(gaps());
         long decided = Math.max(state.decided(),
                 state.with(RoleType.ACCEPTOR).stream().mapToLong(ServiceState::trimmed).max().orElse(0));
         if (decided > delivered()) {
@@ -167,6 +169,27 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
             lines.add("given up, decided or not: " + surplus());
         }
         return lines;
+    }
+
+    /** The furthest learner need not have the start of the log, and the other learners may end before it begins. */
+    private List<String> gaps() {
+        List<String> lines = new ArrayList<>();
+        long next = 1;
+        for (ServiceState learner : learners().stream().filter(one -> one.delivered() > 0)
+                .sorted(Comparator.comparingLong(SurvivingLog::first)).toList()) {
+            if (first(learner) > next) {
+                lines.add("not kept: instances " + next + " to " + (first(learner) - 1)
+                        + ", which no remaining learner has");
+            }
+            next = Math.max(next, learner.delivered() + 1);
+        }
+        return lines;
+    }
+
+    /** Returns a learner's first instance; 1 if it does not say. */
+    private static long first(ServiceState learner) {
+        LogSummary log = learner.view().descriptor().log();
+        return log == null ? 1 : log.firstInstance();
     }
 
     /** The last instance that a learner has delivered. */
@@ -199,7 +222,13 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
 
     private List<ServiceState> learners() {
         return state.with(RoleType.LEARNER).stream().filter(learner -> !lostLearners.contains(learner.name().id()))
-                .toList();
+                .filter(learner -> !losesLogAtRestart(learner)).toList();
+    }
+
+    /** A recovery restarts the learners. On other machines, a learner in memory refuses the recovery by itself. */
+    private boolean losesLogAtRestart(ServiceState learner) {
+        LogSummary log = learner.view().descriptor().log();
+        return !learner.isRemote() && (log == null ? !hasStore.test(learner.name()) : log.usedBytes() == null);
     }
 
     private static LogId log(ServiceState learner) {

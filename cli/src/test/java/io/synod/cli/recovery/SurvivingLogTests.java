@@ -13,11 +13,15 @@ import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Acceptors 0 and 1 of three are lost in each test. */
@@ -108,6 +112,37 @@ class SurvivingLogTests {
     void anIdThatNobodyHasIsAMistake() {
         assertThatThrownBy(remains(List.of(7), survivor(15, 15, 0), learner(0, LOG, 15))::requireRecoverable)
                 .hasMessage("--lost-learners names 7, and the cluster has no such learner");
+    }
+
+    @Test
+    void theNewLogDoesNotContinueFromALearnerInMemory() {
+        SurvivingLog surviving = remains(List.of(), survivor(20, 20, 0), learner(0, LOG, 15), holding(1, 1, 20, false));
+        assertThat(surviving.continuation(null)).hasToString(LOG + ":15");
+        assertRefused(surviving::requireNoSurplus, "up to instance 15");
+    }
+
+    @Test
+    void theAccountNamesTheInstancesThatNoRemainingLearnerHas() {
+        ServiceState[] services =
+                {survivor(90, 90, 0), holding(0, 1, 90, true), holding(1, 10, 30, true), holding(2, 50, 90, true)};
+        assertThat(remains(List.of(), services).account()).hasSize(1);
+        assertThat(remains(List.of(0), services).account()).endsWith(
+                "not kept: instances 1 to 9, which no remaining learner has",
+                "not kept: instances 31 to 49, which no remaining learner has");
+    }
+
+    @Test
+    void aStoreThatCannotBeExaminedMayExist(@TempDir Path directory) throws IOException {
+        assertThat(RecoverCommand.mayHaveStore(directory)).isFalse();
+        Path linked = Files.createSymbolicLink(directory.resolve("learner"), directory.resolve("unmounted"));
+        assertThat(RecoverCommand.mayHaveStore(linked)).isTrue();
+    }
+
+    private static ServiceState holding(int id, long first, long last, boolean hasDisk) {
+        return answering(NodeType.LEARNER, id, """
+                {"roles": {"learner": {"state": "CURRENT", "logId": "%s", "delivered": %d, "held": %d}},
+                 "log": {"firstInstance": %d, "usedBytes": %s}}"""
+                .formatted(LOG, last, last, first, hasDisk ? "1000" : "null"));
     }
 
     private static void assertRefused(ThrowingCallable call, String... words) {
