@@ -14,11 +14,12 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
 import io.synod.cluster.ClusterFile;
+import io.synod.cluster.http.ServiceCalls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,9 +35,14 @@ import picocli.CommandLine.Spec;
                 "Backs up a learner's data while the cluster runs.",
                 "An existing backup in DIR is brought up to date. The command refuses to replace a backup of another "
                         + "log. It also refuses if the new backup would lack instances of the existing one, unless the "
-                        + "learner's retention has dropped them."
+                        + "cluster's policy of retention has dropped them."
         })
 public final class BackupCommand implements Callable<Integer> {
+
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(4);
+
+    /** A backup that is gathered, and what would be lost if it replaced the former backup. */
+    private record Gathered(BackupNote note, BackupOverwrite overwrite) {}
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
@@ -49,8 +55,8 @@ public final class BackupCommand implements Callable<Integer> {
     private Path target = Path.of("backup");
 
     @Option(names = {"-l", "--learner"}, paramLabel = "ID",
-            description = "The learner (or replica) to copy. Default: the learner of the former backup, or else any "
-                    + "available one.")
+            description = "The learner (or replica) to copy. Default: one that holds all that the cluster keeps, "
+                    + "preferably the learner of the former backup.")
     private @Nullable Integer learner;
 
     @Option(names = "--keep-former",
@@ -88,8 +94,13 @@ public final class BackupCommand implements Callable<Integer> {
 
     private String backUp(BackupDirectory directory) throws IOException {
         ClusterFile file = cluster.read();
-        Roster roster = cluster.roster(file);
-        JsonCalls rest = BackupSource.among(candidates(roster, directory), cluster.calls(file), this::say);
+        ServiceCalls calls = cluster.calls(file);
+        // The slowest learner may be the only one with the whole log, so each is waited for.
+        Roster roster = Roster.survey(file, calls, SILENCE_MAX).requireReached();
+        Holdings holdings = new Holdings(roster, calls);
+        JsonCalls rest = BackupSource.among(
+                learner == null ? holdings.candidates(formerNote(directory)) : List.of(roster.learner(learner)), calls,
+                this::say);
         Topology shape = roster.isTold()
                 ? new Topology(roster.members().stream().map(NodeResponse::node).toList(), roster.quorums())
                 : null;
@@ -97,8 +108,9 @@ public final class BackupCommand implements Callable<Integer> {
                 LearnerCopy copy = new LearnerCopy(rest, progress);
                 OnSignal _ = OnSignal.undo(copy::close)) {
             directory.prepare();
-            BackupNote note = gather(directory, copy, rest).withTopology(shape);
-            BackupOverwrite overwrite = directory.replacementBy(note);
+            Gathered gathered = gather(directory, copy, rest, holdings);
+            BackupNote note = gathered.note().withTopology(shape);
+            BackupOverwrite overwrite = gathered.overwrite();
             if (overwrite.loss() != Loss.NOTHING) {
                 say(overwrite.words());
             }
@@ -115,50 +127,35 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private List<NodeResponse> candidates(Roster roster, BackupDirectory directory) {
-        NodeResponse preferred = preferred(roster, directory);
-        Stream<NodeResponse> others = roster.learners().stream()
-                .filter(one -> learner == null && !one.equals(preferred) && roster.serves(one));
-        return Stream.concat(Stream.of(preferred), others).toList();
-    }
-
-    /** Chooses the learner to copy. The former backup's learner comes first, because its files can be used again. */
-    private NodeResponse preferred(Roster roster, BackupDirectory directory) {
-        Integer former;
+    private static @Nullable BackupNote formerNote(BackupDirectory directory) {
         try {
-            former = learner == null ? directory.formerLearner() : null;
+            return directory.formerNote();
         } catch (IOException _) {
             // Another command is replacing the backup. Any other problem is reported once this command has the lock.
-            former = null;
+            return null;
         }
-        for (NodeResponse one : roster.learners()) {
-            if (former != null && one.node().id() == former && roster.serves(one)) {
-                return one;
-            }
-        }
-        return roster.learner(learner);
     }
 
-    /**
-     * Gathers a new backup and returns its note. If the backup may not replace the former one, its files are deleted.
-     */
-    private BackupNote gather(BackupDirectory directory, LearnerCopy copy, JsonCalls rest) throws IOException {
+    /** Gathers a new backup. If the backup may not replace the former one, its files are deleted. */
+    private Gathered gather(BackupDirectory directory, LearnerCopy copy, JsonCalls rest, Holdings holdings)
+            throws IOException {
         BackupNote offered = copy.take();
-        requireAllowed(directory, offered);
+        Cut cut = requireAllowed(directory, offered, holdings);
         try {
             Backup gathered = copy.gather(offered, directory.learner(), directory.beginGathering());
+            BackupNote note;
             if (LearnerCopy.isChecked(offered)) {
-                return gathered.note();
-            }
-            if (!BackupCheck.canRead()) {
+                note = gathered.note();
+            } else if (BackupCheck.canRead()) {
+                note = BackupCheck.requireReadable(gathered, "the copy of " + rest.name(), progress);
+                // An earlier build does not say where its log begins, so that is known only now.
+                cut = requireAllowed(directory, note, holdings);
+            } else {
                 say(rest.name() + " runs an earlier version, which does not check its copy, and the learner's program"
                         + " is not installed here to do that: upgrade the learner");
-                return gathered.note().withoutFiles();
+                note = gathered.note().withoutFiles();
             }
-            BackupNote note = BackupCheck.requireReadable(gathered, "the copy of " + rest.name(), progress);
-            // An earlier build does not say where its log begins, so that is known only now.
-            requireAllowed(directory, note);
-            return note;
+            return new Gathered(note, directory.replacementBy(note, cut));
         } catch (IOException | RuntimeException e) {
             try {
                 directory.dropGathered();
@@ -169,14 +166,30 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private void requireAllowed(BackupDirectory directory, BackupNote next) throws IOException {
-        BackupOverwrite overwrite = directory.replacementBy(next);
-        if (overwrite.loss() == Loss.INSTANCES && !keepFormer) {
+    /** Refuses a copy that lacks too much, and otherwise returns why the copy begins where it does. */
+    private Cut requireAllowed(BackupDirectory directory, BackupNote next, Holdings holdings) throws IOException {
+        Cut cut = holdings.cutOf(next);
+        List<String> others = holdings.mayBeginBefore(next);
+        if (cut == Cut.NOT_POLICY || cut == Cut.DOUBTFUL) {
+            say("warning: the copy of learner " + next.learner() + " lacks the instances before " + next.first()
+                    + ", which the cluster's present policy does not explain; "
+                    + (others.isEmpty() ? "no other learner has them" : String.join(", and ", others)));
+        }
+        if (keepFormer) {
+            return cut;
+        }
+        BackupOverwrite overwrite = directory.replacementBy(next, cut);
+        if (overwrite.loss() == Loss.INSTANCES) {
             throw new CommandFailure(ExitStatus.REFUSED, target + " is unchanged: " + overwrite.words()
                     + ". If the cluster has lost its data, synod restore brings it back; otherwise name"
-                    + " another learner or"
-                    + " directory, or give --keep-former");
+                    + " another learner or directory, or give --keep-former");
         }
+        if (cut == Cut.NOT_POLICY && !others.isEmpty() && learner == null && directory.formerNote() == null) {
+            throw new CommandFailure(ExitStatus.REFUSED, "no backup was made, since another learner may have more of"
+                    + " the log: try again when 'synod status' shows that learner as current, or accept the shorter"
+                    + " copy with --learner " + next.learner());
+        }
+        return cut;
     }
 
     private void say(String line) {

@@ -122,23 +122,24 @@ public final class BackupDirectory {
      * Returns what would be lost if a new backup replaced the present backup.
      *
      * @param next the new backup's note; if the note lists no files, the files must already have been gathered
+     * @param cut why the new backup begins where it does
      */
-    BackupOverwrite replacementBy(BackupNote next) throws IOException {
+    BackupOverwrite replacementBy(BackupNote next, Cut cut) throws IOException {
         Backup present = Backup.readIfSound(learner);
         boolean repeated =
                 present != null && next.files().isEmpty() && present.isRepeatedBy(new Backup(gathered, next));
-        return holdsFiles(learner) && !repeated ? BackupOverwrite.of(present, next) : BackupOverwrite.HARMLESS;
+        return holdsFiles(learner) && !repeated ? BackupOverwrite.of(present, next, cut) : BackupOverwrite.HARMLESS;
     }
 
     private static boolean holdsFiles(Path directory) throws IOException {
         return Disk.tree(directory).stream().anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
     }
 
-    /** Returns the id of the learner from which the present backup came; null if there is no sound backup. */
+    /** Returns the note of the present backup; null if there is no sound backup. */
     @Nullable
-    Integer formerLearner() throws IOException {
-        Backup present = Backup.readIfSound(learner);
-        return present == null ? null : present.note().learner();
+    BackupNote formerNote() throws IOException {
+        Backup present = Backup.readIfSound(current());
+        return present == null ? null : present.note();
     }
 
     /** Returns the directory of the present backup's files. */
@@ -187,10 +188,10 @@ public final class BackupDirectory {
     /** Earlier builds replaced any backup and synced nothing, so their leftover may be the only good copy. */
     private void clearLeftover(BackupNote next) throws IOException {
         // A deletion takes the note first, and begins only when the successor is in place.
-        boolean halfDeleted = !Backup.hasNote(former) && Backup.readIfSound(learner) != null;
+        boolean halfDeleted = !Disk.exists(former.resolve(BackupNote.FILE)) && Backup.readIfSound(learner) != null;
         if (holdsFiles(former) && !halfDeleted
-                && BackupOverwrite.of(Backup.readIfSound(former), next).loss().compareTo(BackupOverwrite.Loss.EXPIRED)
-                        > 0) {
+                && BackupOverwrite.of(Backup.readIfSound(former), next, Cut.PRESUMED_POLICY).loss()
+                        .compareTo(BackupOverwrite.Loss.EXPIRED) > 0) {
             keep(former);
         } else {
             delete(former);

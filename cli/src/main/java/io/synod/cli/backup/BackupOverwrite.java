@@ -17,7 +17,7 @@ record BackupOverwrite(Loss loss, String words) {
     enum Loss {
         /** The new backup holds all that the former one does. */
         NOTHING,
-        /** The learner's retention has dropped the first instances, as configured. */
+        /** The cluster's policy of retention has dropped the first instances. */
         EXPIRED,
         /** The former backup may be the last copy of an application's checkpoint. */
         CHECKPOINTS,
@@ -34,8 +34,9 @@ record BackupOverwrite(Loss loss, String words) {
      *
      * @param former null for files whose note is missing or damaged
      * @param next lists no files if nobody has read them
+     * @param cut why the new backup begins where it does
      */
-    static BackupOverwrite of(@Nullable Backup former, BackupNote next) throws IOException {
+    static BackupOverwrite of(@Nullable Backup former, BackupNote next, Cut cut) throws IOException {
         if (former == null) {
             return new BackupOverwrite(Loss.UNKNOWN,
                     "the former backup has no " + BackupNote.FILE + " that can be read");
@@ -47,7 +48,10 @@ record BackupOverwrite(Loss loss, String words) {
             return new BackupOverwrite(Loss.INSTANCES, both + (takenOver == 0 ? ", which is another log"
                     : ", which lacks what came after instance " + takenOver));
         }
-        if (next.beginsAfter(note) && !former.isOfSameStoreAs(next)) {
+        if (next.beginsAfter(note) && cut == Cut.NOT_POLICY) {
+            return new BackupOverwrite(Loss.INSTANCES, both + ", and only the cluster's policy may shorten a backup");
+        }
+        if (next.beginsAfter(note) && cut != Cut.POLICY && !former.isOfSameStoreAs(next)) {
             return new BackupOverwrite(Loss.INSTANCES, both + ", in another store that begins later");
         }
         List<String> foreign = former.foreignFiles();
@@ -64,6 +68,9 @@ record BackupOverwrite(Loss loss, String words) {
             return new BackupOverwrite(Loss.UNKNOWN,
                     both + ", and the two do not join: the learner has jumped to a peer's"
                             + " snapshot, or its retention is shorter than the time between backups");
+        }
+        if (next.beginsAfter(note) && cut == Cut.DOUBTFUL) {
+            return new BackupOverwrite(Loss.UNKNOWN, both + ", which may be less than the cluster keeps");
         }
         List<String> lacked = CheckpointFile.notSuperseded(former.present(), next.files().keySet());
         if (!lacked.isEmpty()) {

@@ -161,6 +161,15 @@ class BackupDirectoryTests {
         assertThat(Files.exists(path.resolve("kept-unknown/learner/store/values"))).isEqualTo(!succeeded);
     }
 
+    @Test
+    void aFormerBackupThatCannotBeExaminedIsNotTakenForAMissingOne() throws IOException {
+        BackupNote note = backUp(directory(path), new Continuation(LOG, 42), false);
+        Path loop = Files.createSymbolicLink(path.resolve("loop"), path.resolve("loop"));
+
+        assertThatThrownBy(() -> directory(loop).replacementBy(note, Cut.POLICY)).isInstanceOf(IOException.class);
+        assertThatThrownBy(new Backup(loop, note)::retention).isInstanceOf(IOException.class);
+    }
+
     private Path leaveHalfReplaced() throws IOException {
         Path former = path.resolve("learner.old");
         Files.writeString(Files.createDirectories(former.resolve("store")).resolve("values"), "the only copy");

@@ -17,6 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +37,7 @@ final class BackupLearner implements AutoCloseable {
     final Map<String, Map<String, String>> copies = new ConcurrentHashMap<>();
     final List<String> fetched = new CopyOnWriteArrayList<>();
     volatile String continues = "00000000000000aa:100";
+    volatile int id;
     volatile long first = 1;
     /** Whether it lists checksums and the first instance, as earlier builds do not. */
     volatile boolean checks = true;
@@ -55,6 +58,11 @@ final class BackupLearner implements AutoCloseable {
                 lags ? "{\"detail\":\"no quorum answered\"}" : "{}"));
         server.setExecutor(threads);
         server.start();
+    }
+
+    /** Answers at a further path. */
+    void serve(String path, IntSupplier status, Supplier<String> body) {
+        server.createContext(path, exchange -> send(exchange, status.getAsInt(), body.get()));
     }
 
     int port() {
@@ -95,7 +103,7 @@ final class BackupLearner implements AutoCloseable {
         Map<String, String> copy = Map.copyOf(files);
         copies.put(name, copy);
         ObjectNode answer =
-                JSON.createObjectNode().put("cluster", "orders").put("learner", 0).put("continues", continues);
+                JSON.createObjectNode().put("cluster", "orders").put("learner", id).put("continues", continues);
         ArrayNode listed = answer.putArray("files");
         copy.forEach((path, content) -> {
             ObjectNode file = listed.addObject().put("path", path).put("bytes", content.length());

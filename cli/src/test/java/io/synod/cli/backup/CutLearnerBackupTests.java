@@ -1,0 +1,273 @@
+package io.synod.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.backup.BackupLayout;
+import io.synod.backup.BackupNote;
+import io.synod.cli.SynodCommand;
+import io.synod.cluster.RetentionLimits;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Only the cluster's policy takes values out of a backup. Each of two learners holds 1 GB of the last ten days. */
+@Timeout(60)
+@Tag("slow")
+class CutLearnerBackupTests {
+
+    private static final String ALL = "unlimited";
+    private static final int REFUSED = 3;
+    private static final int VERSION_0_4 = 404;
+    private static final int IN_MEMORY = 409;
+
+    private final class Learner {
+        final BackupLearner http = new BackupLearner();
+        volatile RetentionLimits own = RetentionLimits.NONE;
+        volatile int retentionStatus = 200;
+        volatile boolean hasAllInMemory;
+
+        Learner(int id) throws IOException {
+            http.id = id;
+            http.files.put(BackupLayout.IDENTITY, "store " + id);
+            http.serve("/actuator/health", () -> 200, () -> "{}");
+            http.serve("/api/retention", () -> retentionStatus, () -> """
+                    {"limits": "%s", "learnerLimits": "%s", "inLog": true, "firstInstance": %d}"""
+                    .formatted(policy, own.or(policy), served()));
+            http.serve("/actuator/paxos", () -> 200, () -> """
+                    {"roles": {"learner": {"state": "CURRENT", "delivered": 100}},
+                     "log": {"firstInstance": %d, "firstTime": "%s", "usedBytes": %d, "retentionBytes": %d}}"""
+                    .formatted(served(), Instant.now().minus(Duration.ofDays(10)), 1L << 30, own.or(policy).bytes()));
+        }
+
+        long served() {
+            return hasAllInMemory ? 1 : http.first;
+        }
+
+        void cut(long first, String ownLimits) {
+            http.first = first;
+            own = ownLimits.isEmpty() ? RetentionLimits.NONE : RetentionLimits.parse("own", ownLimits);
+        }
+    }
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    Path directory;
+
+    private volatile RetentionLimits policy = RetentionLimits.parse("policy", ALL);
+    private final StringWriter said = new StringWriter();
+    private final Learner zero;
+    private final Learner one;
+
+    CutLearnerBackupTests() throws IOException {
+        zero = new Learner(0);
+        one = new Learner(1);
+    }
+
+    @AfterEach
+    void stopLearners() {
+        zero.http.close();
+        one.http.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unlimited, bytes=1GB, 200", "unlimited, '', 200", "age=30d, bytes=1GB, 200", "age=30d, '', 200",
+            "unlimited, '', 404", "bytes=5GB, bytes=1GB, 404"})
+    void aCutLearnerIsPassedOver(String limits, String own, int status) throws IOException {
+        zero.retentionStatus = status;
+        one.retentionStatus = status;
+        backUpUnder(limits);
+        zero.cut(50, own);
+
+        assertThat(backup()).isZero();
+        assertHolds(1, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unlimited, bytes=1GB, 50", "unlimited, '', 150", "age=30d, bytes=1GB, 50", "age=30d, age=10d, 50"})
+    void aCutCopyReplacesNoWholeBackup(String limits, String own, long first) throws IOException {
+        backUpUnder(limits);
+        zero.cut(first, own);
+        zero.http.continues = "00000000000000aa:200";
+
+        assertThat(backup("--learner", "0")).isEqualTo(REFUSED);
+        one.http.lags = true;
+        assertThat(backup()).isEqualTo(REFUSED);
+        one.http.close();
+        assertThat(backup()).isEqualTo(REFUSED);
+        assertThat(said.toString()).contains("learner-1 begins at instance 1", "learner-1 does not say what it holds");
+        assertHolds(0, 1);
+
+        assertThat(backup("--keep-former")).isZero();
+        assertThat(note(kept()).first()).isEqualTo(1);
+        assertThat(backup()).isZero();
+    }
+
+    @Test
+    void aFirstBackupIsCutOnlyByChoiceAndBecomesWholeAgain() throws IOException {
+        zero.cut(50, "bytes=1GB");
+        one.retentionStatus = 503;
+        assertThat(backup()).isEqualTo(REFUSED);
+
+        assertThat(backup("--learner", "0")).isZero();
+        assertHolds(0, 50);
+
+        one.retentionStatus = 200;
+        assertThat(backup()).isZero();
+        assertHolds(1, 1);
+    }
+
+    @Test
+    void whereAllLearnersAreCutAFirstBackupTakesTheLongestLog() throws IOException {
+        zero.cut(50, "");
+        one.cut(40, "");
+
+        assertThat(backup()).isZero();
+        assertHolds(1, 40);
+        assertThat(said.toString()).contains("lacks the instances before 40", "no other learner has them");
+    }
+
+    @Test
+    void aLearnerInMemoryIsPassedOver() throws IOException {
+        zero.retentionStatus = IN_MEMORY;
+
+        assertThat(backup()).isZero();
+        assertHolds(1, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"age=10d, '', 200", "bytes=1GB, '', 200", "instances=100, '', 200", "age=10d, bytes=1GB, 200",
+            "instances=100, bytes=5GB, 200", "bytes=1GB, '', 404"})
+    void thePolicyShortensABackupOfTheSameLearner(String limits, String own, int status) throws IOException {
+        zero.retentionStatus = status;
+        backUpUnder(limits);
+        zero.cut(50, own);
+        one.cut(40, "");
+        assertThat(backup()).isZero();
+        assertHolds(0, 50);
+
+        one.http.close();
+        zero.cut(60, own);
+        assertThat(backup()).isZero();
+        assertHolds(0, 60);
+        assertThat(said.toString()).doesNotContain("warning");
+    }
+
+    @Test
+    void thePolicyShortensABackupThatMovesToAnotherLearner() throws IOException {
+        backUpUnder("instances=100");
+        zero.cut(50, "bytes=1GB");
+        one.cut(20, "");
+
+        assertThat(backup()).isZero();
+        assertHolds(1, 20);
+    }
+
+    @Test
+    void belowLevelFiveTheLimitsOfTheRemainingLearnerAreNotThePolicy() throws IOException {
+        backUpUnder(ALL);
+        zero.http.close();
+        one.retentionStatus = VERSION_0_4;
+        one.cut(50, "bytes=1GB");
+
+        assertThat(backup()).isEqualTo(REFUSED);
+        assertHolds(0, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCutFarWithinThePolicyKeepsTheFormerBackupUnlessAllLearnersShareIt(boolean isShared) throws IOException {
+        backUpUnder("age=30d");
+        zero.cut(50, "");
+        one.cut(50, "");
+        one.retentionStatus = isShared ? 200 : 503;
+
+        assertThat(backup()).isZero();
+        assertThat(Files.exists(kept())).isEqualTo(!isShared);
+    }
+
+    @Test
+    void anErrorIsNotTakenForAnEarlierVersion() throws IOException {
+        backUpUnder(ALL);
+        zero.cut(50, "");
+        zero.retentionStatus = 503;
+
+        assertThat(backup("--learner", "0")).isEqualTo(REFUSED);
+    }
+
+    @Test
+    void aCopyIsNotJudgedByTheAnswersOfAnotherLearnerAtTheSameAddress() throws IOException {
+        backUpUnder("instances=100");
+        zero.cut(50, "");
+        one.cut(50, "bytes=1GB");
+        zero.http.id = 1;
+
+        assertThat(backup()).isEqualTo(REFUSED);
+    }
+
+    @Test
+    void whatALearnerHasOnlyInMemoryDoesNotHideItsSmallDisk() throws IOException {
+        backUpUnder(ALL);
+        zero.hasAllInMemory = true;
+        zero.cut(50, "bytes=1GB");
+
+        assertThat(backup("--learner", "0")).isEqualTo(REFUSED);
+        assertThat(backup()).isZero();
+        assertHolds(1, 1);
+    }
+
+    @Test
+    void thePolicyShortensABackupWhileTheLearnerStillHasMoreInMemory() throws IOException {
+        backUpUnder("bytes=1GB");
+        zero.hasAllInMemory = true;
+        zero.cut(50, "");
+
+        assertThat(backup()).isZero();
+        assertHolds(0, 50);
+    }
+
+    private void backUpUnder(String limits) throws IOException {
+        policy = RetentionLimits.parse("policy", limits).or(RetentionLimits.parse("policy", ALL));
+        assertThat(backup()).isZero();
+        assertHolds(0, 1);
+    }
+
+    private int backup(String... options) throws IOException {
+        Path file = Files.writeString(directory.resolve("cluster.properties"), """
+                paxos.cluster.learners=127.0.0.1:%1$d,127.0.0.1:%2$d
+                synod.http.learner-0=127.0.0.1:%1$d
+                synod.http.learner-1=127.0.0.1:%2$d
+                """.formatted(zero.http.port(), one.http.port()));
+        List<String> arguments = new ArrayList<>(List.of("backup", directory.toString(), "--cluster", file.toString()));
+        arguments.addAll(List.of(options));
+        return SynodCommand.commandLine().setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    private void assertHolds(int learner, long first) throws IOException {
+        assertThat(note(directory)).as(said.toString()).extracting(BackupNote::learner, BackupNote::first)
+                .containsExactly(learner, first);
+        assertThat(kept()).doesNotExist();
+    }
+
+    private Path kept() {
+        return directory.resolve("kept-00000000000000aa-100");
+    }
+
+    private static BackupNote note(Path backup) throws IOException {
+        return Backup.read(backup.resolve(BackupLayout.LEARNER)).note();
+    }
+}
