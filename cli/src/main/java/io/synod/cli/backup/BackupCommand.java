@@ -97,7 +97,7 @@ public final class BackupCommand implements Callable<Integer> {
         ServiceCalls calls = cluster.calls(file);
         // The slowest learner may be the only one with the whole log, so each is waited for.
         Roster roster = Roster.survey(file, calls, SILENCE_MAX).requireReached();
-        Holdings holdings = new Holdings(roster, calls);
+        ReportedLogs holdings = new ReportedLogs(roster, calls);
         JsonCalls rest = BackupSource.among(
                 learner == null ? holdings.candidates(formerNote(directory)) : List.of(roster.learner(learner)), calls,
                 this::say);
@@ -137,7 +137,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** Gathers a new backup. If the backup may not replace the former one, its files are deleted. */
-    private Gathered gather(BackupDirectory directory, LearnerCopy copy, JsonCalls rest, Holdings holdings)
+    private Gathered gather(BackupDirectory directory, LearnerCopy copy, JsonCalls rest, ReportedLogs holdings)
             throws IOException {
         BackupNote offered = copy.take();
         Cut cut = requireAllowed(directory, offered, holdings);
@@ -167,7 +167,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** Refuses a copy that lacks too much, and otherwise returns why the copy begins where it does. */
-    private Cut requireAllowed(BackupDirectory directory, BackupNote next, Holdings holdings) throws IOException {
+    private Cut requireAllowed(BackupDirectory directory, BackupNote next, ReportedLogs holdings) throws IOException {
         Cut cut = holdings.cutOf(next);
         List<String> others = holdings.mayBeginBefore(next);
         if (cut == Cut.NOT_POLICY || cut == Cut.DOUBTFUL) {

@@ -1,9 +1,9 @@
 package io.synod.cli.backup;
 
 import io.synod.backup.BackupNote;
-import io.synod.cli.backup.Holding.Size;
-import io.synod.cli.backup.Holding.Stored;
-import io.synod.cli.backup.Holding.Untold;
+import io.synod.cli.backup.ReportedLog.Size;
+import io.synod.cli.backup.ReportedLog.Stored;
+import io.synod.cli.backup.ReportedLog.Untold;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Compares what the learners hold with the cluster's policy of retention. A learner with a small disk, or one that has
  * skipped to a snapshot, holds less than the policy keeps, and its copy must not take values out of a backup.
  */
-final class Holdings {
+final class ReportedLogs {
 
     /** How well a learner's copy would succeed the former backup, the best first. */
     private enum Fit {
@@ -31,15 +31,15 @@ final class Holdings {
 
     private final Roster roster;
     private final ServiceCalls calls;
-    private final Map<NodeId, Holding> held = new LinkedHashMap<>();
+    private final Map<NodeId, ReportedLog> held = new LinkedHashMap<>();
 
     /** Asks all learners. */
-    Holdings(Roster roster, ServiceCalls calls) {
+    ReportedLogs(Roster roster, ServiceCalls calls) {
         this.roster = roster;
         this.calls = calls;
         for (NodeResponse learner : roster.learners()) {
             held.put(learner.node(),
-                    learner.isSilent() ? Untold.UNHEARD : Holding.at(new JsonCalls(learner, calls)));
+                    learner.isSilent() ? Untold.UNHEARD : ReportedLog.at(new JsonCalls(learner, calls)));
         }
     }
 
@@ -56,7 +56,7 @@ final class Holdings {
         return serving.isEmpty() ? List.of(onDisk.isEmpty() ? roster.learner(null) : onDisk.getFirst()) : serving;
     }
 
-    private Holding of(NodeResponse learner) {
+    private ReportedLog of(NodeResponse learner) {
         return held.getOrDefault(learner.node(), Untold.UNHEARD);
     }
 
@@ -64,11 +64,11 @@ final class Holdings {
         return former != null && former.learner() == learner.node().id();
     }
 
-    private static long first(Holding holding) {
+    private static long first(ReportedLog holding) {
         return holding instanceof Stored stored ? stored.first() : Long.MAX_VALUE;
     }
 
-    private Fit fit(Holding holding, @Nullable BackupNote former) {
+    private Fit fit(ReportedLog holding, @Nullable BackupNote former) {
         Cut cut = cut(holding);
         if (cut == Cut.POLICY) {
             // A learner may still serve from its memory what a limit of its own has cut from its disk.
@@ -91,7 +91,7 @@ final class Holdings {
         }
         for (NodeResponse learner : roster.learners()) {
             if (isSourceOf(copy, learner) && !learner.isSilent()) {
-                Holding now = Holding.at(new JsonCalls(learner, calls));
+                ReportedLog now = ReportedLog.at(new JsonCalls(learner, calls));
                 held.put(learner.node(), now);
                 return cut(now, copy.first());
             }
@@ -99,11 +99,11 @@ final class Holdings {
         return Cut.NOT_POLICY;
     }
 
-    private Cut cut(Holding holding) {
+    private Cut cut(ReportedLog holding) {
         return cut(holding, first(holding));
     }
 
-    private Cut cut(Holding holding, long firstOnDisk) {
+    private Cut cut(ReportedLog holding, long firstOnDisk) {
         if (!(holding instanceof Stored stored)) {
             return holding == Untold.EARLIER_VERSION ? Cut.PRESUMED_POLICY : Cut.NOT_POLICY;
         }

@@ -17,10 +17,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What one learner says about the part of the log that it has. */
-sealed interface Holding {
+sealed interface ReportedLog {
 
     /** Says why a learner has given no figures. */
-    enum Untold implements Holding {
+    enum Untold implements ReportedLog {
         /** The learner has no disk. */
         IN_MEMORY,
         /** The learner runs a version before 0.4.0. */
@@ -39,7 +39,7 @@ sealed interface Holding {
      * @param size null if the learner has not measured its log since its last cut
      */
     record Stored(long first, Retention policy, boolean isInLog, Retention own, @Nullable Size size)
-            implements Holding {}
+            implements ReportedLog {}
 
     /** The size of a learner's log, in the units of the limits. */
     record Size(long instances, long bytes, long ageMillis) {
@@ -67,7 +67,7 @@ sealed interface Holding {
     long LOOK_MILLIS = 500;
 
     /** Asks a learner. */
-    static Holding at(JsonCalls learner) {
+    static ReportedLog at(JsonCalls learner) {
         try {
             JsonCalls.Answer answer = learner.get("/api/retention", ANSWER_MAX);
             return switch (answer.status()) {
@@ -81,7 +81,7 @@ sealed interface Holding {
         }
     }
 
-    private static Holding of(RetentionStatus status, JsonCalls learner) throws IOException {
+    private static ReportedLog of(RetentionStatus status, JsonCalls learner) throws IOException {
         long first = status.firstInstance();
         if (first < 1) {
             return Untold.UNHEARD;
@@ -92,7 +92,7 @@ sealed interface Holding {
     }
 
     /** Version 0.4.0 names its limits only in the summary of its log. */
-    private static Holding ofEarlierVersion(NodeView view) {
+    private static ReportedLog ofEarlierVersion(NodeView view) {
         LogSummary log = view.descriptor().log();
         if (log == null) {
             return view.highestLevel() < Levels.BOUND ? Untold.EARLIER_VERSION : Untold.UNHEARD;
