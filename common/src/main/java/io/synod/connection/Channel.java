@@ -86,8 +86,14 @@ public final class Channel {
         return credit.get() > 0;
     }
 
+    /** Returns how many bytes the other end has not taken if they fill its window, and otherwise 0. */
+    long stalledBytes() {
+        long left = credit.get();
+        return left > 0 ? 0 : WINDOW_BYTES - left;
+    }
+
     /** Waits until the other end has room, or the channel has ended. Returns false if the time is over first. */
-    boolean awaitRoom(long nanos) throws InterruptedException {
+    public boolean awaitRoom(long nanos) throws InterruptedException {
         long begunNanos = System.nanoTime();
         sender = Thread.currentThread();
         for (long left = nanos; left > 0 && !hasRoom() && isOpen(); left = nanos - (System.nanoTime() - begunNanos)) {

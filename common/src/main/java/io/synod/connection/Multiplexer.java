@@ -316,6 +316,11 @@ public final class Multiplexer {
         return heldBytes.get() + queuedBytes.get();
     }
 
+    /** Returns how many bytes lie at the other end in the channels whose windows are full. */
+    public long stalledBytes() {
+        return channels.values().stream().mapToLong(Channel::stalledBytes).sum();
+    }
+
     public boolean isOpen() {
         return ended.get() == null;
     }

@@ -1,8 +1,11 @@
 package io.synod.service.learner;
 
+import io.synod.boot.http.SocketTokens;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
@@ -32,6 +35,12 @@ final class SpringSubscriberSocket implements SubscriberSocket {
     @Override
     public String id() {
         return socket.getId();
+    }
+
+    @Override
+    public Object application() {
+        InetSocketAddress from = socket.getRemoteAddress();
+        return ReaderBudget.applicationOf(SocketTokens.callerOf(socket), from == null ? "" : from.getHostString());
     }
 
     @Override

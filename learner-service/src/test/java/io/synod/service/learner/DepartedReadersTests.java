@@ -11,7 +11,6 @@ import io.synod.node.http.Binding;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
-import io.synod.node.reading.PagePermits;
 import io.synod.node.reading.subscription.Subscribers;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -43,7 +42,7 @@ class DepartedReadersTests {
         CompletableFuture<MockHttpServletResponse> begun = new CompletableFuture<>();
         try (Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1)) {
             ValueReads reads = new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()),
-                    subscribers, new PagePermits(1), Duration.ofMillis(200));
+                    subscribers, Duration.ofMillis(200));
             MockMvc mvc = MockService.of(new Binding(ReadApi.VALUES, request -> {
                 begun.complete((MockHttpServletResponse) presentResponse());
                 reads.answer(request);

@@ -12,7 +12,6 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
-import io.synod.node.reading.PagePermits;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
@@ -61,7 +60,7 @@ class QuietReadersTests {
     private final Subscribers subscribers = new Subscribers(log, watch, 1_000);
     private final MockMvc mvc = MockService
             .of(new Binding(ReadApi.VALUES, new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()),
-                    subscribers, new PagePermits(4), ValueReads.IDLE)));
+                    subscribers, ValueReads.IDLE)));
     /** Counts the values that readers have compared with their filters. */
     private final AtomicInteger examined = new AtomicInteger();
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
@@ -224,6 +223,11 @@ class QuietReadersTests {
 
         @Override
         public String id() {
+            return "quiet";
+        }
+
+        @Override
+        public Object application() {
             return "quiet";
         }
 

@@ -20,6 +20,7 @@ import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
 import io.synod.node.reading.subscription.SubscriberSocket;
@@ -74,7 +75,7 @@ class SubscriberTests {
 
     private static SubscriptionEnd.@Nullable Kind end(Subscriber subscriber) throws InterruptedException {
         AtomicReference<SubscriptionEnd.@Nullable Kind> kind = new AtomicReference<>();
-        subscriber.start(end -> kind.set(end.kind()));
+        subscriber.start(ReaderBudget.ofService(), end -> kind.set(end.kind()));
         assertThat(subscriber.awaitEnd(TimeUnit.SECONDS.toNanos(20))).isTrue();
         return kind.get();
     }
@@ -87,7 +88,7 @@ class SubscriberTests {
             subscriber.ponged();
             return null;
         }).when(remote).sendPing(any());
-        subscriber.start(_ -> {});
+        subscriber.start(ReaderBudget.ofService(), _ -> {});
         verify(remote, timeout(20_000)).sendText(anyString());
         InOrder order = inOrder(remote);
         order.verify(remote).sendPing(any());
@@ -106,7 +107,7 @@ class SubscriberTests {
                 new Frames.Json(connection, log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
                 watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
-        subscriber.start(_ -> {});
+        subscriber.start(ReaderBudget.ofService(), _ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":3,\"logId\":\"" + log.logId() + "\"}");
         subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
     }
@@ -124,7 +125,7 @@ class SubscriberTests {
                 new Frames.Json(connection, log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
                 watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
-        subscriber.start(_ -> {});
+        subscriber.start(ReaderBudget.ofService(), _ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":2,\"logId\":\"" + former + "\"}");
         log.nameLog(next);
         verify(remote, timeout(10_000)).sendText("{\"next\":2,\"logId\":\"" + next + "\"}");
@@ -145,7 +146,7 @@ class SubscriberTests {
         Subscriber subscriber = new Subscriber(connection, frames, log, Subscription.of(query, log),
                 watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
         subscriber.ponged();
-        subscriber.start(_ -> {});
+        subscriber.start(ReaderBudget.ofService(), _ -> {});
         return subscriber;
     }
 
@@ -186,7 +187,7 @@ class SubscriberTests {
     void aClientThatAnswersNoPingIsSentValuesAllTheSame() throws Exception {
         log.append(Deliveries.of(1, 1, "v"));
         Subscriber subscriber = subscriber(TimeUnit.SECONDS.toNanos(60));
-        subscriber.start(_ -> {});
+        subscriber.start(ReaderBudget.ofService(), _ -> {});
         verify(remote, timeout(20_000)).sendText(anyString());
         verify(remote, times(10)).sendPing(any());
         subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
@@ -256,9 +257,9 @@ class SubscriberTests {
     void whoWaitsAlreadyIsToldLongBeforeTheNextPingThatTheLearnerIsCutOff() throws Exception {
         Subscriber waiting = subscriber(TimeUnit.SECONDS.toNanos(60));
         waiting.ponged();
-        waiting.start(_ -> {});
-        // The first flushes belong to the greeting, and the last one precedes the wait.
-        verify(remote, timeout(20_000).times(3)).flushBatch();
+        waiting.start(ReaderBudget.ofService(), _ -> {});
+        // The first flush belongs to the greeting, and the second precedes the wait.
+        verify(remote, timeout(20_000).atLeast(2)).flushBatch();
 
         log.cutOff("it is cut off");
 

@@ -26,13 +26,13 @@ import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.reading.PagePermits;
-import io.synod.node.reading.ValuePages;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,13 +48,13 @@ import org.springframework.test.web.servlet.ResultActions;
 class ValueReadsTests {
 
     private final DeliveredLog log = new DeliveredLog(8, 1_000_000);
-    private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1);
-    private final PagePermits permits = new PagePermits(1);
+    private final ReaderBudget budget = new ReaderBudget(64 << 20, Duration.ZERO);
+    private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1, budget);
     private final MockMvc mvc = mvc(log, subscribers);
 
     private MockMvc mvc(DeliveredLog of, Subscribers readers) {
         return MockService.of(new Binding(ReadApi.VALUES,
-                new ValueReads(of, _ -> catchUp(), readers, permits, ValueReads.IDLE)));
+                new ValueReads(of, _ -> catchUp(), readers, ValueReads.IDLE)));
     }
 
     /** Stands for a learner that lacks one instance when it is asked for a read index. */
@@ -216,9 +216,13 @@ class ValueReadsTests {
     }
 
     @Test
-    void l2MorePagesThanThereIsRoomForAreRefused() throws Exception {
-        ValuePages.Permit other = permits.newPermit();
-        assertThat(other.acquire()).isTrue();
+    void l2MorePagesAndStreamsThanThereIsRoomForAreRefused() throws Exception {
+        ReaderBudget.Hold other = budget.open("other");
+        assertThat(other.reserve()).isTrue();
+        other.keep(64 << 20);
+        mvc.perform(get("/api/values?from=5").accept("application/x-ndjson"))
+                .andExpect(status().isTooManyRequests())
+                .andExpect(jsonPath("$.detail").value(ReaderBudget.REFUSAL));
         mvc.perform(get("/api/values?from=5"))
                 .andExpect(status().isTooManyRequests())
                 .andExpect(jsonPath("$.type").value("urn:synod:problem:overloaded"));

@@ -38,6 +38,7 @@ public final class ConnectedLearner extends CalledLearner {
 
     /** With these close codes a learner says that it lacks what follows: another log, dropped, or damaged. */
     private static final Set<Integer> LACKS = Set.of(4_409, 4_410, 4_500);
+    private static final int TOO_MANY_REQUESTS = 429;
 
     private final RemoteConnection connection;
     private final ChannelEndpoint calls;
@@ -68,6 +69,8 @@ public final class ConnectedLearner extends CalledLearner {
             }
             if (refusal.code() == HttpURLConnection.HTTP_UNAVAILABLE) {
                 connection.onNoPlace(line, refusal.reason());
+            } else if (refusal.code() == TOO_MANY_REQUESTS) {
+                connection.onTooManyReaders(refusal.reason());
             }
         } catch (IOException e) {
             refusal = new Disconnection(Disconnection.BROKEN, StreamCalls.why(e));

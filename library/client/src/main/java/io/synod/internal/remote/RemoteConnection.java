@@ -291,6 +291,11 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
+    /** Says that this application has too many readers that do not read, which no other learner would change. */
+    void onTooManyReaders(String refusal) {
+        warnIfDue("a reader is refused: " + refusal);
+    }
+
     /** Says that a line's learner lacks a part of the log. Returns whether the caller should ask at the next line. */
     boolean onLack(Line at, String request, String what) {
         if (at.isOpen() && ask(choice -> choice.onLack(request, at.learner(), System.nanoTime()))) {

@@ -9,6 +9,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeDescription;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.runtime.thread.PeriodicTask;
 import java.io.UncheckedIOException;
@@ -32,8 +33,8 @@ final class EmbeddedReplica implements AutoCloseable {
         this.calls = calls;
         this.port = port;
         DeliveredLog log = node.learner().log();
-        this.subscribers =
-                new Subscribers(log, new LogWatch(log), node.core().description().properties().get(SUBSCRIBERS_MAX));
+        this.subscribers = new Subscribers(log, new LogWatch(log),
+                node.core().description().properties().get(SUBSCRIBERS_MAX), ReaderBudget.ofEmbeddedMember());
     }
 
     /**

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class InProcessSubscription implements LearnerCalls.Subscription, SubscriberSocket {
 
     private static final int FRAMES_AHEAD = 8;
-    private static final long LOOK_MILLIS = 200;
     private static final AtomicLong NUMBERS = new AtomicLong();
     private static final Disconnection CLOSED = new Disconnection(Disconnection.BROKEN, "closed");
 
@@ -106,21 +105,30 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
     }
 
     @Override
-    public void sendBinary(ByteBuffer frame) throws IOException {
-        try {
-            // A reader that has stopped reading must not keep this thread after the replica is closed.
-            while (open && !room.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-                if (!isReached()) {
-                    open = false;
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    public Object application() {
+        return InProcessSubscription.class;
+    }
+
+    @Override
+    public boolean awaitRoom(long nanos) throws InterruptedException {
+        if (room.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+            room.release();
+            return true;
+        }
+        // A reader that has stopped reading must not keep this thread after the replica is closed.
+        if (!isReached()) {
             open = false;
         }
+        return !open;
+    }
+
+    @Override
+    public void sendBinary(ByteBuffer frame) throws IOException {
         if (!open) {
             throw new IOException("the reader is gone");
         }
+        // Only this thread takes room, and it has waited for some.
+        room.acquireUninterruptibly();
         frames.add(frame);
     }
 

@@ -15,6 +15,7 @@ import io.synod.cluster.key.HttpRole;
 import io.synod.learner.state.ObjectHistory;
 import io.synod.node.connection.ChannelExchange;
 import io.synod.node.http.Call;
+import io.synod.node.http.Handler;
 import io.synod.node.http.Parameter;
 import io.synod.node.http.ServedNode;
 import io.synod.node.learner.peer.PeerServer;
@@ -72,7 +73,7 @@ final class PeerApi {
                     .handledBy(served -> request -> server(served).failures(served.learner().failureMessages().held(),
                             request.exchange())),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
-                    .handledBy(served -> request -> request.bytes(served.learner().states().newest())),
+                    .handledBy(served -> held(served, request -> served.learner().states().newest())),
             call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")
                     .limitedBy(request -> request.rights().requireObject(Access.READ, request.text("name")))
                     .parameter(text(QUERY, "name", "The name of the object").required())
@@ -81,23 +82,24 @@ final class PeerApi {
                         request.bytes(history == null ? new byte[0] : history.toBytes());
                     }),
             pageCall(PagePaths.LINEARIZABLE, "readBinaryPage", "A page of the log")
-                    .handledBy(served -> request -> request
-                            .bytes(pages(served).page(request.query(), ChannelExchange.hasReadIndex(request)))),
+                    .handledBy(served -> held(served,
+                            request -> pages(served).page(request.query(), ChannelExchange.hasReadIndex(request)))),
             pageCall(PagePaths.LOCAL, "readLocalBinaryPage", "A page of the log, for which no quorum is asked")
                     .parameter(number(QUERY, "seen", "The last instance that the caller has seen"))
                     .parameter(text(QUERY, "seenIn", "The id of the log in which the caller has seen it"))
-                    .handledBy(served -> request -> request.bytes(pages(served).localPage(request.query()))),
+                    .handledBy(served -> held(served, request -> pages(served).localPage(request.query()))),
             call("GET", HttpStreamCalls.ENVELOPES_PATH, "readEnvelopes", "Decided instances without their values")
                     .parameter(number(QUERY, "from", "The first instance").required()).parameter(LOG.required())
-                    .handledBy(served -> request -> request
-                            .bytes(checks(served).envelopes(request.text("log"), request.number("from")).toBytes())),
+                    .handledBy(served -> held(served,
+                            request -> checks(served).envelopes(request.text("log"), request.number("from"))
+                                    .toBytes())),
             call("GET", StreamListing.PATH, "readBinaryStreams", "A page of the list of streams")
                     .limitedByHandler()
                     .parameter(text(QUERY, "prefix", "Only the streams whose names begin so"))
                     .parameter(text(QUERY, "after", "Only the streams after this name"))
                     .parameter(integer(QUERY, "limit", "How many streams at most"))
-                    .handledBy(served -> request -> request
-                            .bytes(StreamPages.listing(served.learner(), request.query(), request.rights()).toBytes())),
+                    .handledBy(served -> held(served, request -> StreamPages
+                            .listing(served.learner(), request.query(), request.rights()).toBytes())),
             call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
                     .revealsNoNames()
                     .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),
@@ -120,6 +122,10 @@ final class PeerApi {
                 .parameter(texts("stream", "Only the values of these streams"))
                 .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG)
                 .parameter(ReadApi.CONSUMER).parameter(ReadApi.EPOCH);
+    }
+
+    private static Handler held(ServedNode served, BudgetedAnswers.Maker maker) {
+        return new BudgetedAnswers(served.subscribers().budget(), Call.BYTES, maker);
     }
 
     private static BinaryPages pages(ServedNode served) {

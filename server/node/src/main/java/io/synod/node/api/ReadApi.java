@@ -27,10 +27,11 @@ import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
-import io.synod.node.reading.PagePermits;
 import io.synod.node.reading.ReadPosition;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
+import io.synod.node.schema.RecordJson;
 import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
 
@@ -116,8 +117,8 @@ public final class ReadApi {
                             + " no checkpoint",
                     GONE)
             .withMembers("{'firstInstance':5,'checkpoint':null}")
-            .problem(429, "Too many pages are being read, or too many subscribers are connected",
-                    "too many pages are being read at this learner; try again later", OVERLOADED)
+            .problem(429, "The memory for readers is used up, or too many subscribers are connected",
+                    ReaderBudget.REFUSAL, OVERLOADED)
             .problem(500, "This learner cannot read what it stored at the position any more; another has it",
                     "what this learner stored of instance 42 is damaged; another learner has it, and the log"
                             + " continues here after the damage",
@@ -127,8 +128,7 @@ public final class ReadApi {
                     "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .handledBy(served -> new ValueReads(served.learner().log(), served.learner().readIndexes()::await,
-                    served.subscribers(), new PagePermits(PagePermits.USUAL),
-                    ValueReads.IDLE));
+                    served.subscribers(), ValueReads.IDLE));
 
     /** Each server binds this call to its own WebSocket. */
     public static final Call WEB_SOCKET = new Call("GET", "/ws/values", "subscribe", "Subscribe by WebSocket")
@@ -225,8 +225,8 @@ public final class ReadApi {
                     UNAVAILABLE, NO_QUORUM, NOT_DELIVERED, STOPPED)
             .handledBy(served -> {
                 StreamPages pages = new StreamPages(served.learner().log(), served.learner().index());
-                return request -> request.largeJson(
-                        pages.page(request.query(), request.rights(), served.learner().readIndexes()::await));
+                return new BudgetedAnswers(served.subscribers().budget(), Call.JSON, request -> RecordJson.bytes(
+                        pages.page(request.query(), request.rights(), served.learner().readIndexes()::await)));
             });
 
     static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")

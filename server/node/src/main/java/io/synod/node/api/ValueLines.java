@@ -14,6 +14,7 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValueMaker;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.schema.RecordJson;
@@ -21,9 +22,11 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +41,6 @@ final class ValueLines {
 
     private static final int INSUFFICIENT_STORAGE = 507;
     private static final int VALUES_A_READ = 1_000;
-    private static final long BYTES_A_READ = 1 << 20;
 
     private final DeliveredLog log;
     private final Subscribers subscribers;
@@ -88,7 +90,7 @@ final class ValueLines {
      * Writes a range.
      *
      * @throws PositionGoneException if it begins before what is retained
-     * @throws ProblemException if there is no place for another reader
+     * @throws ProblemException if there is no place or no memory for another reader
      */
     void write(Range range, Request request) throws IOException, InterruptedException {
         if (request.isHead()) {
@@ -101,8 +103,9 @@ final class ValueLines {
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
         }
         Interest interest = new Interest(range.client(), range.start().streams(), false, range.to());
-        try (LogWatch.Follower follower = subscribers.watch().follow(interest)) {
-            Writer writer = new Writer(range, request);
+        try (LogWatch.Follower follower = subscribers.watch().follow(interest);
+                ReaderBudget.Hold hold = subscribers.budget().open(request.application())) {
+            Writer writer = new Writer(range, request, hold);
             TokenWatch watch = TokenWatch.start(request.caller(), () -> {
                 writer.hasTokenEnded = true;
                 follower.release();
@@ -110,8 +113,6 @@ final class ValueLines {
             try (watch) {
                 writer.writeOfOneLog(follower);
             }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         } finally {
             subscribers.leave();
         }
@@ -124,20 +125,29 @@ final class ValueLines {
         return request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
     }
 
+    /** The JSON of a value that is read and not written yet. */
+    @SuppressWarnings("ArrayRecordComponent") // Lines are never compared.
+    private record Line(byte[] json, boolean continuesAppend) {}
+
     /** Writes one stream. */
     private final class Writer extends ValueMaker {
 
         private final Range range;
         private final Request request;
+        private final ReaderBudget.Hold hold;
+        private final Queue<Line> lines = new ArrayDeque<>();
+        private long heldBytes;
         private volatile boolean hasTokenEnded;
         private long left;
         private long writtenNanos = System.nanoTime();
         private boolean isInAppend;
         private boolean isComplete = true;
-        private @Nullable DeliveredValue taken;
+        private @Nullable String takenSession;
+        private long takenNumber;
         private @Nullable OutputStream out;
 
-        Writer(Range range, Request request) {
+        Writer(Range range, Request request, ReaderBudget.Hold hold) {
+            this.hold = hold;
             this.range = range;
             this.request = request;
             this.left = range.limit();
@@ -166,7 +176,7 @@ final class ValueLines {
         }
 
         private void write(LogWatch.Follower follower) throws IOException, InterruptedException {
-            LogPosition position = range.start().read(log, VALUES_A_READ, BYTES_A_READ, this);
+            LogPosition position = copy(null);
             String end = null;
             long quietNanosMax = follower.spread(idleNanos);
             while (left > 0 && position.instance() <= range.to() && end == null) {
@@ -198,7 +208,7 @@ final class ValueLines {
                     position = more == null ? follower.passed(position) : more;
                 }
                 try {
-                    position = log.read(position, VALUES_A_READ, BYTES_A_READ, range.start().selection(), this);
+                    position = copy(position);
                 } catch (PositionGoneException e) {
                     writeProblem(ReadProblems.gone(e));
                     return;
@@ -211,6 +221,38 @@ final class ValueLines {
                 writeProblem(ProblemException.unavailable(ProblemType.STOPPED, end));
             }
             out().flush();
+        }
+
+        /**
+         * Reads from a position on, or from the start, and then writes the lines. Returns where to continue, which is
+         * the same position if there is no memory for now.
+         */
+        private LogPosition copy(@Nullable LogPosition from) throws IOException, InterruptedException {
+            if (!hold.reserve()) {
+                // A new reader is refused instead.
+                return Objects.requireNonNull(from);
+            }
+            try {
+                return from == null ? range.start().read(log, VALUES_A_READ, hold.readBytes(), this)
+                        : log.read(from, VALUES_A_READ, hold.readBytes(), range.start().selection(), this);
+            } finally {
+                // The values before a refusal are written too.
+                writeLines();
+            }
+        }
+
+        private void writeLines() throws IOException {
+            hold.keep(heldBytes);
+            for (Line line = lines.poll(); line != null; line = lines.poll()) {
+                if (!line.continuesAppend) {
+                    requireToken();
+                }
+                out().write(line.json);
+                out().write('\n');
+                writtenNanos = System.nanoTime();
+            }
+            heldBytes = 0;
+            hold.release();
         }
 
         private @Nullable String ended(LogWatch.Follower follower) {
@@ -236,9 +278,6 @@ final class ValueLines {
         protected boolean wants(long instance, SessionId session) {
             requireSameLog();
             range.fence().admit(instance);
-            if (!isInAppend) {
-                requireToken();
-            }
             return (left > 0 || isInAppend) && instance <= range.to()
                     && (range.client() == null || range.client().equals(session));
         }
@@ -251,24 +290,17 @@ final class ValueLines {
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
             // A filter may have left out the rest of an append, so the next value need not belong to it.
-            DeliveredValue before = taken;
-            if (left <= 0 && (before == null || before.number() != value.number()
-                    || !before.session().equals(value.session()))) {
+            if (left <= 0 && (takenNumber != value.number() || !value.session().equals(takenSession))) {
                 isInAppend = false;
                 return;
             }
-            taken = value;
+            byte[] json = RecordJson.text(value).getBytes(StandardCharsets.UTF_8);
+            lines.add(new Line(json, isInAppend));
+            heldBytes += json.length;
+            takenSession = value.session();
+            takenNumber = value.number();
             left--;
             isInAppend = hasMore;
-            try {
-                String line = RecordJson.text(value);
-                OutputStream to = out();
-                to.write(line.getBytes(StandardCharsets.UTF_8));
-                to.write('\n');
-                writtenNanos = System.nanoTime();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
         }
 
         private void writeProblem(ProblemException problem) throws IOException {

@@ -6,10 +6,10 @@ import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.reading.PagePermits;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.reading.subscription.Subscribers;
 import java.io.IOException;
@@ -23,15 +23,14 @@ public final class ValueReads implements Handler {
 
     private final DeliveredLog log;
     private final ValuePages pages;
-    private final PagePermits permits;
+    private final ReaderBudget budget;
     private final ValueLines lines;
 
     /** @param idle after at most this time without a value, a stream writes an empty line */
-    public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes,
-            Subscribers subscribers, PagePermits permits, Duration idle) {
+    public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes, Subscribers subscribers, Duration idle) {
         this.log = log;
         this.pages = new ValuePages(log, subscribers.watch(), readIndexes);
-        this.permits = permits;
+        this.budget = subscribers.budget();
         this.lines = new ValueLines(log, subscribers, idle.toNanos());
     }
 
@@ -45,17 +44,14 @@ public final class ValueReads implements Handler {
             lines.write(range, request);
             return;
         }
-        ValuePages.Permit permit = permits.newPermit();
-        try {
-            ValuePage page = pages.page(request.query(), permit);
+        try (ReaderBudget.Hold hold = budget.open(request.application())) {
+            ValuePage page = pages.page(request.query(), hold);
             // The request may have waited for a minute, and must not get what was written after its token ended.
             Caller caller = request.caller();
             if (caller != null && !caller.isValid()) {
                 throw TokenWatch.problem();
             }
             request.largeJson(page);
-        } finally {
-            permit.release();
         }
     }
 }

@@ -169,7 +169,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private void answer(CallQueue.Turn turn) {
         Channel channel = turn.channel();
         serve(channel, () -> {
-            ChannelExchange exchange = ChannelExchange.read(channel, handshake, turn.hasReadIndex());
+            ChannelExchange exchange = ChannelExchange.read(channels, channel, handshake, turn.hasReadIndex());
             Caller caller = handshake.caller();
             if (caller != null && !caller.isValid()) {
                 // The guard would count each call until the token's watch has noticed as a wrong try.

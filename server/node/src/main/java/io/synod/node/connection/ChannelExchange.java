@@ -31,6 +31,7 @@ public final class ChannelExchange implements Exchange {
     /** A request has no fragment. A learner that forwards a call would drop what follows its sign, after the check. */
     private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!\"$-~]*)");
 
+    private final Multiplexer connection;
     private final Channel channel;
     private final Connections.Handshake handshake;
     private final CallHead head;
@@ -45,8 +46,9 @@ public final class ChannelExchange implements Exchange {
     private long answerBytes;
     private boolean isHandedOver;
 
-    private ChannelExchange(Channel channel, Connections.Handshake handshake, CallHead head, Matcher line,
-            boolean hasReadIndex) {
+    private ChannelExchange(Multiplexer connection, Channel channel, Connections.Handshake handshake, CallHead head,
+            Matcher line, boolean hasReadIndex) {
+        this.connection = connection;
         this.hasReadIndex = hasReadIndex;
         this.channel = channel;
         this.handshake = handshake;
@@ -58,8 +60,8 @@ public final class ChannelExchange implements Exchange {
     }
 
     /** Waits for the head of a request. */
-    static ChannelExchange read(Channel channel, Connections.Handshake handshake, boolean hasReadIndex)
-            throws IOException, InterruptedException {
+    static ChannelExchange read(Multiplexer connection, Channel channel, Connections.Handshake handshake,
+            boolean hasReadIndex) throws IOException, InterruptedException {
         CallHead head = CallHead.take(channel, SILENCE_NANOS_MAX);
         Matcher line = LINE.matcher(head.line());
         if (!line.matches() || head.bodyBytes() < 0) {
@@ -68,7 +70,7 @@ public final class ChannelExchange implements Exchange {
         // A call has the rights of its connection, and cannot become a WebSocket itself.
         head.headers().remove("Upgrade");
         head.headers().compute("Authorization", (name, own) -> handshake.authorization());
-        return new ChannelExchange(channel, handshake, head, line, hasReadIndex);
+        return new ChannelExchange(connection, channel, handshake, head, line, hasReadIndex);
     }
 
     /** Returns whether the learner has reached a read index that it asked for after a request had come. */
@@ -122,6 +124,12 @@ public final class ChannelExchange implements Exchange {
     @Override
     public String source() {
         return handshake.source();
+    }
+
+    /** Returns the connection, since applications on one host have a connection each. */
+    @Override
+    public Multiplexer origin() {
+        return connection;
     }
 
     @Override

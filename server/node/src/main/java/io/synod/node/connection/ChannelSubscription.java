@@ -21,10 +21,18 @@ import java.util.Map;
 /** Sends the frames of a {@link Subscriber} through a channel. A message of the application asks for the progress. */
 public final class ChannelSubscription implements SubscriberSocket {
 
+    /**
+     * A reader with a full window takes none of the learner's budget, but it has a place, and its window fills the
+     * application's heap. This bound is reached by about a thousand, so most places are left to other applications.
+     */
+    private static final long STALLED_BYTES_MAX = 512L << 20;
+
     private final Channel channel;
     private final String source;
+    private final Object application;
 
-    private ChannelSubscription(Channel channel, String source) {
+    private ChannelSubscription(Channel channel, String source, Object application) {
+        this.application = application;
         this.channel = channel;
         this.source = source;
     }
@@ -41,8 +49,14 @@ public final class ChannelSubscription implements SubscriberSocket {
         if (query.remove("object") != null && (object == null || query.containsKey("stream"))) {
             throw ProblemException.badRequest("a subscription names either streams or one object");
         }
+        if (exchange.origin().stalledBytes() >= STALLED_BYTES_MAX) {
+            // After the status 503 the library would move to another learner, and go on leaking there.
+            throw ProblemException.overloaded("the readers of this connection have not taken "
+                    + (STALLED_BYTES_MAX >> 20) + " MiB that were sent to them; close the readers that are not used");
+        }
         Subscription asked = subscribers.admit(query);
-        ChannelSubscription socket = new ChannelSubscription(exchange.handOver(), exchange.source());
+        ChannelSubscription socket =
+                new ChannelSubscription(exchange.handOver(), exchange.source(), request.application());
         subscribers.subscribe(object == null ? asked : asked.ofObject(object), socket,
                 new Frames.Binary(socket, log, Frames.TIMED_PROTOCOL), Long.MAX_VALUE, subscriber -> {
                     socket.channel.listen(() -> socket.onNews(subscriber));
@@ -63,6 +77,16 @@ public final class ChannelSubscription implements SubscriberSocket {
     @Override
     public String id() {
         return source;
+    }
+
+    @Override
+    public Object application() {
+        return application;
+    }
+
+    @Override
+    public boolean awaitRoom(long nanos) throws InterruptedException {
+        return channel.hasRoom() || channel.awaitRoom(nanos);
     }
 
     @Override

@@ -22,6 +22,11 @@ public interface Exchange extends PeerExchange {
     /** Returns the caller's IP address. */
     String source();
 
+    /** Returns what tells callers without a token apart. */
+    default Object origin() {
+        return source();
+    }
+
     /** Returns the name by which the request calls this host, without a port. */
     String host();
 

@@ -4,6 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.node.access.Caller;
 import io.synod.node.access.Rights;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.schema.RecordJson;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
@@ -70,6 +71,11 @@ public final class Request {
     /** Returns whose token or ticket the request shows; null if it shows none, or no tokens are in force. */
     public @Nullable Caller caller() {
         return caller;
+    }
+
+    /** Returns whose part of the {@link ReaderBudget} the answer takes. */
+    public Object application() {
+        return ReaderBudget.applicationOf(caller, exchange.origin());
     }
 
     /** Returns what the caller may read and write. */

@@ -22,7 +22,7 @@ public final class BinaryBatch {
     static final byte DROPPED = 3;
 
     /** A frame is sent when it has so many bytes; the last value may lead it beyond. */
-    static final int FRAME_BYTES = 64 << 10;
+    public static final int FRAME_BYTES = 64 << 10;
 
     private static final int HEADER_BYTES = 1 + Long.BYTES;
     private static final int RUN_HEADER_BYTES = 4 * Long.BYTES + 3 * Integer.BYTES;
@@ -106,6 +106,11 @@ public final class BinaryBatch {
         larger.put(old.flip());
         frame = larger;
         return larger;
+    }
+
+    /** Returns how much memory the unfinished frame takes. */
+    public int heldBytes() {
+        return frame == null ? 0 : frame.capacity();
     }
 
     /** Returns the frame, ready to be read, and begins another; null if there is no value in it. */

@@ -35,16 +35,8 @@ public final class ValuePages {
     private static final int VALUES_A_SCAN = 8_192;
     /** How often the log is read in vain for one page; each read has bounds of its own. */
     private static final int READS_MAX = 16;
-
-    /** The permit to hold one request's page in memory. A request that waits for values holds none. */
-    public interface Permit {
-
-        /** Takes the permit, unless the request has it already; returns false if there is none. */
-        boolean acquire() throws InterruptedException;
-
-        /** Gives the permit back, if the request has it. */
-        void release();
-    }
+    private static final int VALUE_OVERHEAD_BYTES = 160;
+    private static final int TEXT_OVERHEAD_BYTES = 64;
 
     private final DeliveredLog log;
     private final LogWatch watch;
@@ -57,12 +49,13 @@ public final class ValuePages {
     }
 
     /**
-     * Reads the page that a query asks for. The caller releases the permit when it has written the page.
+     * Reads the page that a query asks for. The caller closes the hold when it has written the page. A request that
+     * waits for values holds no bytes.
      *
      * @throws ProblemException if the query is wrong, or there is no room or no read index
      * @throws PositionGoneException if the page begins before what is retained
      */
-    public ValuePage page(Map<String, String[]> query, Permit permit) throws InterruptedException {
+    public ValuePage page(Map<String, String[]> query, ReaderBudget.Hold hold) throws InterruptedException {
         ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log",
                 "linearizable", "consumer", "epoch");
         boolean backwards = given.isNewestFirst();
@@ -78,17 +71,18 @@ public final class ValuePages {
         ReadProblems.requireSameLog(log, given.log(), start.position());
         ReadFence fence = given.fence(log);
         ValuePage page =
-                backwards ? pageBackwards(reader, permit)
-                        : page(reader, Duration.ofMillis(waitMillis).toNanos(), permit);
+                backwards ? pageBackwards(reader, hold)
+                        : page(reader, Duration.ofMillis(waitMillis).toNanos(), hold);
+        hold.keep(reader.heldBytes);
         // The log may have become known while there was nothing to read.
         ReadProblems.requireSameLog(log, given.log(), start.position());
         fence.admitDelivered();
         return page;
     }
 
-    private ValuePage page(Reader reader, long waitNanos, Permit permit) throws InterruptedException {
+    private ValuePage page(Reader reader, long waitNanos, ReaderBudget.Hold hold) throws InterruptedException {
         long deadline = System.nanoTime() + waitNanos;
-        acquire(permit);
+        reserve(hold);
         LogPosition next = reader.read(null);
         if (reader.foundNothing() && waitNanos > 0) {
             try (LogWatch.Follower follower = watch.follow(Interest.of(reader.client, reader.start.streams()))) {
@@ -96,13 +90,13 @@ public final class ValuePages {
                 next = reader.read(next);
                 // Instances that deliver nothing are passed by without an answer.
                 while (reader.foundNothing()) {
-                    permit.release();
+                    hold.release();
                     LogPosition more = follower.await(next, deadline - System.nanoTime());
                     if (more == null) {
                         next = follower.passed(next);
                         break;
                     }
-                    acquire(permit);
+                    reserve(hold);
                     next = reader.read(more);
                 }
             }
@@ -110,8 +104,8 @@ public final class ValuePages {
         return pageOf(reader, next, reader.start.earliest());
     }
 
-    private ValuePage pageBackwards(Reader reader, Permit permit) throws InterruptedException {
-        acquire(permit);
+    private ValuePage pageBackwards(Reader reader, ReaderBudget.Hold hold) throws InterruptedException {
+        reserve(hold);
         LogPosition next = reader.start.position();
         LogPosition first = LogPosition.atStartOf(log.first());
         for (int reads = 0; reads < READS_MAX && reader.values.isEmpty()
@@ -134,10 +128,30 @@ public final class ValuePages {
                 reader.lastErasure, ReadPosition.confirmation(reader.readIndex, logId), log.stopped(), log.paused());
     }
 
-    private static void acquire(Permit permit) throws InterruptedException {
-        if (!permit.acquire()) {
-            throw ProblemException.overloaded("too many pages are being read at this learner; try again later");
+    private static void reserve(ReaderBudget.Hold hold) throws InterruptedException {
+        if (!hold.reserve()) {
+            throw ProblemException.overloaded(ReaderBudget.REFUSAL);
         }
+    }
+
+    /** Estimates the memory that a value of a page takes. */
+    private static long heapBytes(DeliveredValue value) {
+        long bytes = VALUE_OVERHEAD_BYTES + heapBytes(value.value());
+        if (value.streams() != null) {
+            for (String stream : value.streams()) {
+                bytes += heapBytes(stream);
+            }
+        }
+        if (value.headers() != null) {
+            for (Map.Entry<String, String> header : value.headers().entrySet()) {
+                bytes += heapBytes(header.getKey()) + heapBytes(header.getValue());
+            }
+        }
+        return bytes;
+    }
+
+    private static long heapBytes(String text) {
+        return TEXT_OVERHEAD_BYTES + (long) Character.BYTES * text.length();
     }
 
     /** Reads the values of one page. */
@@ -150,6 +164,7 @@ public final class ValuePages {
         /** An erasure hides its values only once its instance counts as delivered. */
         private final long lastErasure = Math.min(log.erasures().newest(), log.last());
         private final List<DeliveredValue> values = new ArrayList<>();
+        private long heldBytes;
         private boolean brokeOff;
         private boolean isInAppend;
         /** The log's last instance when the latest read forwards began. */
@@ -207,6 +222,7 @@ public final class ValuePages {
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
             values.add(value);
+            heldBytes += heapBytes(value);
             isInAppend = hasMore;
         }
     }

@@ -23,15 +23,9 @@ class ReadsByTimeTests {
 
     private static final long UNTIMED = 0;
 
-    private static final ValuePages.Permit PERMIT = new ValuePages.Permit() {
-        @Override
-        public boolean acquire() {
-            return true;
-        }
-
-        @Override
-        public void release() {}
-    };
+    private static ReaderBudget.Hold hold() {
+        return ReaderBudget.ofService().open("test");
+    }
 
     private static DeliveredLog logOf(long... times) {
         DeliveredLog log = new DeliveredLog(times.length, Long.MAX_VALUE);
@@ -56,7 +50,7 @@ class ReadsByTimeTests {
 
     private static List<Long> page(DeliveredLog log, long millis, String order) throws InterruptedException {
         return pages(log)
-                .page(Map.of("from", time(millis), "order", new String[] {order}), PERMIT)
+                .page(Map.of("from", time(millis), "order", new String[] {order}), hold())
                 .values().stream().map(DeliveredValue::instance).toList();
     }
 
@@ -68,7 +62,7 @@ class ReadsByTimeTests {
     void aValueWhoseLeaderDidNotKnowTheTimeIsAValueWithoutATime() throws InterruptedException {
         DeliveredLog log = logOf(10, LogEntry.Timestamp.UNKNOWN, 30);
 
-        assertThat(pages(log).page(Map.of("from", time(20)), PERMIT).values())
+        assertThat(pages(log).page(Map.of("from", time(20)), hold()).values())
                 .extracting(DeliveredValue::time).containsExactly(null, time(30)[0]);
     }
 

@@ -52,6 +52,7 @@ final class ServerWebSocket implements SubscriberSocket {
     private static final int TOO_LARGE = 1_009;
 
     private final Connection connection;
+    private final Object application;
     /**
      * Is no {@code DataOutputStream}, which on Java 21 would pin the thread's carrier while the client does not read.
      */
@@ -60,7 +61,8 @@ final class ServerWebSocket implements SubscriberSocket {
     private volatile @Nullable Subscriber subscriber;
     private volatile boolean closeSent;
 
-    private ServerWebSocket(Connection connection) {
+    private ServerWebSocket(Connection connection, Object application) {
+        this.application = application;
         this.connection = connection;
         this.out = connection.out();
     }
@@ -76,7 +78,7 @@ final class ServerWebSocket implements SubscriberSocket {
         Subscription subscription = subscribers.admit(request.query(), exchange::setHeader);
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
                 .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
-        ServerWebSocket socket = upgrade(exchange, protocol);
+        ServerWebSocket socket = upgrade(request, protocol);
         subscribers.subscribe(subscription, socket,
                 protocol != null ? new Frames.Binary(socket, log, protocol)
                         : new Frames.Json(socket, log),
@@ -98,7 +100,7 @@ final class ServerWebSocket implements SubscriberSocket {
      */
     static void serve(Request request, Connections connections) throws IOException, InterruptedException {
         Connections.Handshake handshake = connections.admit(request);
-        ServerWebSocket socket = upgrade((SocketExchange) request.exchange(), Multiplexer.PROTOCOL);
+        ServerWebSocket socket = upgrade(request, Multiplexer.PROTOCOL);
         ApplicationConnection application = connections.start(handshake, socket);
         TokenWatch token = TokenWatch.start(request.caller(), application::endWithToken, socket.connection::abort);
         try (token) {
@@ -107,7 +109,8 @@ final class ServerWebSocket implements SubscriberSocket {
         }
     }
 
-    private static ServerWebSocket upgrade(SocketExchange exchange, @Nullable String protocol) throws IOException {
+    private static ServerWebSocket upgrade(Request request, @Nullable String protocol) throws IOException {
+        SocketExchange exchange = (SocketExchange) request.exchange();
         if (protocol != null) {
             exchange.setHeader("Sec-WebSocket-Protocol", protocol);
         }
@@ -115,7 +118,7 @@ final class ServerWebSocket implements SubscriberSocket {
                 acceptOf(Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"))));
         exchange.upgrade("websocket");
         exchange.connection().allowSilence();
-        return new ServerWebSocket(exchange.connection());
+        return new ServerWebSocket(exchange.connection(), request.application());
     }
 
     private static String acceptOf(String key) {
@@ -250,6 +253,11 @@ final class ServerWebSocket implements SubscriberSocket {
     @Override
     public String id() {
         return connection.source();
+    }
+
+    @Override
+    public Object application() {
+        return application;
     }
 
     @Override

@@ -7,17 +7,20 @@ import io.synod.node.reading.ValueMaker;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns values into the frames of one WebSocket and sends them. A send waits while the client does not read, so nothing
- * is queued beyond one frame and what the system holds of the connection. Not for several threads.
+ * Turns the values of one read into the frames of one WebSocket, and sends them after that read. A send waits while the
+ * client does not read. Not for several threads.
  */
 public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
@@ -30,11 +33,22 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
     /** All subprotocols. A client gets the first one of its own list that is among them. */
     List<String> PROTOCOLS = List.of(TIMED_PROTOCOL, BINARY_PROTOCOL);
 
-    /** Sends what is left. */
-    void flush() throws IOException;
+    /**
+     * Describes the frames that were not sent.
+     *
+     * @param from the position of their first value; null if they only told the progress
+     */
+    record Unsent(@Nullable LogPosition from, int values) {}
 
-    /** Says that everything before an instance was sent; it is on its way after the next {@link #flush}. */
-    void progress(long next) throws IOException;
+    /** Returns about how much memory the frames take that wait for {@link #send}. */
+    long heldBytes();
+
+    /** Sends the frames. If the client has no room for a while, the rest is dropped, and must be read again. */
+    @Nullable
+    Unsent send() throws IOException, InterruptedException;
+
+    /** Adds the news that everything before an instance was sent. */
+    void progress(long next);
 
     /** One JSON text frame a value. What is read together is written to the connection together. */
     final class Json extends ValueMaker implements Frames {
@@ -44,6 +58,8 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         private LogId logId = LogId.UNKNOWN;
         private String logText = LogId.UNKNOWN.toString();
         private boolean tellsOfDrop;
+        private final Queue<String> frames = new ArrayDeque<>();
+        private long heldBytes;
 
         public Json(SubscriberSocket remote, DeliveredLog log) {
             this.remote = remote;
@@ -66,12 +82,13 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
-            try {
-                remote.sendText(RecordJson.text(tellsOfDrop ? value.afterDrop() : value));
-                tellsOfDrop = false;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            add(RecordJson.text(tellsOfDrop ? value.afterDrop() : value));
+        }
+
+        private void add(String frame) {
+            frames.add(frame);
+            heldBytes += (long) Character.BYTES * frame.length();
+            tellsOfDrop = false;
         }
 
         private String logText() {
@@ -84,24 +101,44 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
         }
 
         @Override
-        public void flush() throws IOException {
-            remote.flush();
+        public long heldBytes() {
+            return heldBytes;
         }
 
         @Override
-        public void progress(long next) throws IOException {
-            remote.sendText("{\"next\":" + next + ",\"logId\":\"" + logText()
+        public @Nullable Unsent send() throws IOException {
+            while (!frames.isEmpty()) {
+                remote.sendText(frames.remove());
+            }
+            heldBytes = 0;
+            remote.flush();
+            return null;
+        }
+
+        @Override
+        public void progress(long next) {
+            add("{\"next\":" + next + ",\"logId\":\"" + logText()
                     + (tellsOfDrop ? "\",\"complete\":false}" : "\"}"));
-            tellsOfDrop = false;
         }
     }
 
     /** Binary frames of many values each. */
     final class Binary implements Frames {
 
+        /** A client that reads makes room sooner. For any other, a second read costs less than the memory. */
+        private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+        /** @param first the position of the first value; null in a frame without values */
+        private record Frame(ByteBuffer bytes, @Nullable LogPosition first, int values) {}
+
         private final SubscriberSocket remote;
         private final DeliveredLog log;
         private final BinaryBatch batch;
+        private final Queue<Frame> frames = new ArrayDeque<>();
+
+        /** These two fields describe the frame that is being filled. */
+        private @Nullable LogPosition first;
+        private int values;
 
         /** The session and the number of the append for whose end a full frame waits; null if none waits. */
         private @Nullable SessionId overdue;
@@ -132,37 +169,59 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
          * number tells that it is over.
          */
         private void add(long instance, int index, SessionId session, long number, Bytes value, boolean hasMore) {
-            try {
-                if (overdue != null && (overdueNumber != number || !session.equals(overdue))) {
-                    flush();
+            if (overdue != null && (overdueNumber != number || !session.equals(overdue))) {
+                endFrame();
+            }
+            if (values++ == 0) {
+                first = new LogPosition(instance, index);
+            }
+            if (batch.add(log.logId(), instance, index, session, number, value)) {
+                overdue = session;
+                overdueNumber = number;
+                if (!hasMore) {
+                    endFrame();
                 }
-                if (batch.add(log.logId(), instance, index, session, number, value)) {
-                    overdue = session;
-                    overdueNumber = number;
-                    if (!hasMore) {
-                        flush();
-                    }
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
         }
 
-        @Override
-        public void flush() throws IOException {
-            overdue = null;
+        private void endFrame() {
             ByteBuffer frame = batch.take();
             if (frame != null) {
-                remote.sendBinary(frame);
+                frames.add(new Frame(frame, first, values));
             }
+            overdue = null;
+            first = null;
+            values = 0;
+        }
+
+        @Override
+        public long heldBytes() {
+            long bytes = batch.heldBytes();
+            for (Frame frame : frames) {
+                bytes += frame.bytes.capacity();
+            }
+            return bytes;
+        }
+
+        @Override
+        public @Nullable Unsent send() throws IOException, InterruptedException {
+            endFrame();
+            while (!frames.isEmpty()) {
+                if (!remote.awaitRoom(PATIENCE_NANOS)) {
+                    Unsent rest = new Unsent(frames.element().first, frames.stream().mapToInt(Frame::values).sum());
+                    frames.clear();
+                    return rest;
+                }
+                remote.sendBinary(frames.remove().bytes);
+            }
+            return null;
         }
 
         @Override
         public void dropped() {
-            try {
-                remote.sendBinary(BinaryBatch.dropped(log.logId()));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            // This is the first frame of all, so it finds room. A repeated one might not, and tells nothing new.
+            if (frames.isEmpty()) {
+                frames.add(new Frame(BinaryBatch.dropped(log.logId()), null, 0));
             }
         }
 

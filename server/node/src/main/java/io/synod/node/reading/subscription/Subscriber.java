@@ -6,27 +6,31 @@ import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.BinaryBatch;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One WebSocket that reads the delivered log, on a thread of its own and at its own position. A client that
- * does not read holds back only its own thread: sending waits, nothing is queued, and what it has not read yet it finds
- * in the log. One that gives no sign of life, neither takes what is sent nor answers a ping, is let go.
+ * does not read holds back only its own thread, and at most the frames of one read, which count against the
+ * {@link ReaderBudget}. One that gives no sign of life, neither takes what is sent nor answers a ping, is let go.
  */
 public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
 
     private static final Logger LOG = Logger.of(Subscriber.class);
     private static final int VALUES_A_READ = 1_000;
-    private static final long BYTES_A_READ = 1 << 20;
+    /** A subscriber whose client has no room looks at this interval whether it was stopped. */
+    private static final long ROOM_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long NOT_BEHIND = Long.MAX_VALUE;
     public static final long PING_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long UNNAMED_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -42,6 +46,8 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private final CountDownLatch answered = new CountDownLatch(1);
     private final CountDownLatch gone = new CountDownLatch(1);
 
+    private LogPosition position;
+    private boolean hasBegun;
     private long pingDueNanos;
     private volatile long pongNanos = System.nanoTime();
     private volatile long instance;
@@ -66,14 +72,15 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         this.subscription = subscription;
         this.follower = follower;
         this.silenceNanosMax = silenceNanosMax;
-        this.instance = subscription.start().position().instance();
+        this.position = subscription.start().position();
+        this.instance = position.instance();
         this.pingDueNanos = pongNanos + follower.spread(PING_NANOS);
     }
 
     /** @param onEnd told once why the subscription ended, on its thread */
-    public void start(Consumer<SubscriptionEnd> onEnd) {
+    public void start(ReaderBudget budget, Consumer<SubscriptionEnd> onEnd) {
         socket.sendingThread().name("subscriber-" + socket.id()).start(() -> {
-            SubscriptionEnd end = run();
+            SubscriptionEnd end = run(budget);
             follower.close();
             onEnd.accept(end);
             gone.countDown();
@@ -114,13 +121,16 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         return values;
     }
 
-    private SubscriptionEnd run() {
+    private SubscriptionEnd run(ReaderBudget budget) {
         try {
             greet();
-            SubscriptionEnd end = follow();
+            SubscriptionEnd end;
+            try (ReaderBudget.Hold hold = budget.open(socket.application())) {
+                end = follow(hold);
+            }
             close(end.kind().code(), end.reason());
             return end;
-        } catch (IOException | UncheckedIOException | IllegalStateException | ProblemException e) {
+        } catch (IOException | IllegalStateException | ProblemException e) {
             // Also where the client has gone, so that there is nobody to be told.
             LOG.debug("Subscriber {} is gone: {}", socket.id(), e.toString());
             close(SubscriptionEnd.Kind.FAILED.code(), "");
@@ -143,64 +153,52 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private void greet() throws InterruptedException, IOException {
         boolean isThere = !socket.isRemote();
         for (int i = 0; i < GREETINGS && !isThere && socket.isOpen() && !follower.isReleased(); i++) {
-            ping();
+            socket.ping();
             isThere = answered.await(GREETING_NANOS, TimeUnit.NANOSECONDS);
         }
     }
 
-    private SubscriptionEnd follow() throws InterruptedException, IOException {
-        boolean begun = false;
-        LogPosition position = subscription.start().position();
+    private SubscriptionEnd follow(ReaderBudget.Hold hold) throws InterruptedException, IOException {
         while (!follower.isReleased()) {
+            boolean mayRead;
+            try {
+                mayRead = socket.awaitRoom(ROOM_NANOS) && hold.reserve();
+            } catch (ProblemException e) {
+                return SubscriptionEnd.Kind.OVERLOADED.end(ReaderBudget.REFUSAL);
+            }
+            if (follower.isReleased()) {
+                // The token may have ended during the wait.
+                break;
+            }
             if (!socket.isOpen()) {
                 return SubscriptionEnd.Kind.DISCONNECTED.end();
             }
             if (delivered.isOther(subscription.logId(), subscription.start().position())) {
                 return SubscriptionEnd.Kind.OTHER_LOG.end("this learner delivers log " + delivered.logId());
             }
-            try {
-                position = begun
-                        ? delivered.read(position, VALUES_A_READ, BYTES_A_READ, subscription.start().selection(), this)
-                        : subscription.start().read(delivered, VALUES_A_READ, BYTES_A_READ, this);
-                begun = true;
-                subscription.fence().admit(Math.min(position.instance(), delivered.last()));
-            } catch (PositionGoneException e) {
-                frames.flush();
-                return SubscriptionEnd.gone(e);
-            } catch (RecordDamagedException e) {
-                frames.flush();
-                return SubscriptionEnd.Kind.DAMAGED
-                        .end("instance " + e.instance() + " is damaged here; another learner has it");
-            } catch (ProblemException e) {
-                frames.flush();
-                return SubscriptionEnd.refused(e);
+            // Nothing wakes a subscriber when the log gets its name, so until then it looks again soon.
+            boolean looksSoon =
+                    delivered.hasFormerName() || subscription.logId() != null && !delivered.logId().isKnown();
+            boolean isCurrent = false;
+            if (mayRead) {
+                SubscriptionEnd end = read(hold.readBytes());
+                boolean isAtEnd = end == null && addProgress();
+                boolean isSent = send(hold);
+                if (end != null && isSent) {
+                    return end;
+                }
+                isCurrent = isAtEnd && isSent;
             }
-            instance = position.instance();
-            values = sent;
             if (!keepAlive()) {
                 return SubscriptionEnd.Kind.SILENT.end();
             }
-            if (instance <= delivered.last()) {
-                if (subscription.object() != null && position.index() == 0) {
-                    // A busy log may never let the search reach its end, and the object's calls wait meanwhile.
-                    frames.progress(instance);
-                    frames.flush();
-                }
+            if (!isCurrent) {
                 // Others have their turn between two reads of one that has a long way to go.
                 LogWatch.letOthersRead();
                 continue;
             }
-            // Nothing wakes a subscriber when the log gets its name, so until then it looks again soon.
-            boolean looksSoon =
-                    delivered.hasFormerName() || subscription.logId() != null && !delivered.logId().isKnown();
-            if (subscription.progress() && (instance > told || !delivered.logId().equals(toldLog))) {
-                told = instance;
-                toldLog = delivered.logId();
-                frames.progress(instance);
-            }
-            frames.flush();
             String why = delivered.stopped();
-            if (why != null) {
+            if (why != null && instance > delivered.last()) {
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
@@ -215,6 +213,65 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         return stopped.end();
     }
 
+    /** Turns the next values into frames. Returns why the subscription ends after those; null if it goes on. */
+    private @Nullable SubscriptionEnd read(long bytesMax) {
+        try {
+            long before;
+            // Tiny values take several reads to fill a frame.
+            do {
+                before = sent;
+                position = hasBegun
+                        ? delivered.read(position, VALUES_A_READ, bytesMax, subscription.start().selection(), this)
+                        : subscription.start().read(delivered, VALUES_A_READ, bytesMax, this);
+                hasBegun = true;
+            } while (sent - before >= VALUES_A_READ
+                    && frames.heldBytes() < Math.min(bytesMax, BinaryBatch.FRAME_BYTES));
+            subscription.fence().admit(Math.min(position.instance(), delivered.last()));
+            return null;
+        } catch (PositionGoneException e) {
+            return SubscriptionEnd.gone(e);
+        } catch (RecordDamagedException e) {
+            return SubscriptionEnd.Kind.DAMAGED
+                    .end("instance " + e.instance() + " is damaged here; another learner has it");
+        } catch (ProblemException e) {
+            return SubscriptionEnd.refused(e);
+        }
+    }
+
+    /** Adds the progress to the frames if that is due, and returns whether the read has reached the log's end. */
+    private boolean addProgress() {
+        long next = position.instance();
+        if (next <= delivered.last()) {
+            if (subscription.object() != null && position.index() == 0) {
+                // A busy log may never let the search reach its end, and the object's calls wait meanwhile.
+                frames.progress(next);
+            }
+            return false;
+        }
+        if (subscription.progress() && (next > told || !delivered.logId().equals(toldLog))) {
+            told = next;
+            toldLog = delivered.logId();
+            frames.progress(next);
+        }
+        return true;
+    }
+
+    /** Returns whether all frames were sent. Otherwise the subscriber has gone back to the first unsent value. */
+    private boolean send(ReaderBudget.Hold hold) throws IOException, InterruptedException {
+        hold.keep(frames.heldBytes());
+        Frames.Unsent unsent = frames.send();
+        hold.release();
+        if (unsent != null) {
+            position = Objects.requireNonNullElse(unsent.from(), position);
+            hasBegun = true;
+            sent -= unsent.values();
+            told = 0;
+        }
+        instance = position.instance();
+        values = sent;
+        return unsent == null;
+    }
+
     /** Pings now and then; returns false if the client was silent for too long. */
     private boolean keepAlive() throws IOException {
         long now = System.nanoTime();
@@ -224,15 +281,10 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         if (now - pingDueNanos >= 0) {
             pingDueNanos = now + PING_NANOS;
             if (socket.isRemote()) {
-                ping();
+                socket.ping();
             }
         }
         return true;
-    }
-
-    private void ping() throws IOException {
-        frames.flush();
-        socket.ping();
     }
 
     @Override

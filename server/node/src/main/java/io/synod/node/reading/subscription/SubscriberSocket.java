@@ -1,5 +1,6 @@
 package io.synod.node.reading.subscription;
 
+import io.synod.node.reading.ReaderBudget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -12,7 +13,18 @@ public interface SubscriberSocket {
     /** Names the connection in the log and in the name of its thread. */
     String id();
 
+    /** Returns whose part of the {@link ReaderBudget} the subscriber takes. */
+    Object application();
+
     boolean isOpen();
+
+    /**
+     * Waits until the client has room for a frame, or is gone. Returns false if the time is over first. A TCP
+     * connection cannot tell, so there the send waits instead.
+     */
+    default boolean awaitRoom(long nanos) throws InterruptedException {
+        return true;
+    }
 
     /** Returns whether the client is in another process, so that only its answers to pings show that it lives. */
     default boolean isRemote() {

@@ -10,6 +10,7 @@ import io.synod.node.learner.log.LogWatch;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
+import io.synod.node.reading.ReaderBudget;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,14 +32,21 @@ public final class Subscribers implements AutoCloseable {
     private final DeliveredLog log;
     private final LogWatch watch;
     private final int max;
+    private final ReaderBudget budget;
     private final Set<Subscriber> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger places = new AtomicInteger();
     private final LongAdder refused = new LongAdder();
     private final LongAdder values = new LongAdder();
     private final Map<SubscriptionEnd.Kind, LongAdder> ended = new ConcurrentHashMap<>();
 
-    /** @param max how many there may be at a time */
+    /** Makes the subscribers of a service. */
     public Subscribers(DeliveredLog log, LogWatch watch, int max) {
+        this(log, watch, max, ReaderBudget.ofService());
+    }
+
+    /** @param max how many there may be at a time */
+    public Subscribers(DeliveredLog log, LogWatch watch, int max, ReaderBudget budget) {
+        this.budget = budget;
         this.log = log;
         this.watch = watch;
         this.max = max;
@@ -46,6 +54,11 @@ public final class Subscribers implements AutoCloseable {
 
     public LogWatch watch() {
         return watch;
+    }
+
+    /** Returns the node's one budget, which the subscribers share with the readers of pages. */
+    public ReaderBudget budget() {
+        return budget;
     }
 
     /** How many there may be at a time. */
@@ -130,7 +143,7 @@ public final class Subscribers implements AutoCloseable {
     /** Starts a WebSocket's subscription, whose place is given back when it ends. */
     public void start(Subscriber subscriber) {
         sockets.add(subscriber);
-        subscriber.start(end -> {
+        subscriber.start(budget, end -> {
             count(end.kind());
             values.add(subscriber.values());
             sockets.remove(subscriber);

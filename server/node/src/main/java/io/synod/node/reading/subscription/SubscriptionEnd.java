@@ -27,7 +27,7 @@ public record SubscriptionEnd(Kind kind, String reason) {
         PROTOCOL_ERROR(1_003, "nothing is to be sent here"),
         /** A defect of the learner, which its log tells of. */
         FAILED(1_011, "the learner failed here; its log says why"),
-        /** There are as many subscribers as there may be. */
+        /** There are as many subscribers as there may be, or there is no memory for another. */
         OVERLOADED(1_013, "too many subscribers (paxos.learner.subscribers-max)"),
         /** The learner delivers nothing for now, because it is cut off from the cluster or its disk lacks room. */
         PAUSED(1_013, "nothing is delivered here for now"),

@@ -1,0 +1,79 @@
+package io.synod.node.api;
+
+import io.synod.answer.ProblemType;
+import io.synod.node.http.Call;
+import io.synod.node.http.Handler;
+import io.synod.node.http.Request;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.ReaderBudget;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+
+/** Answers a read whose whole answer lies in memory until it is sent, within the {@link ReaderBudget}. */
+final class BudgetedAnswers implements Handler {
+
+    /** An answer of this size fits into the buffers that its connection has anyway. */
+    private static final int UNCOUNTED_BYTES_MAX = 8 << 10;
+
+    /** Makes the body of an answer. It may be called twice for one request. */
+    interface Maker {
+        byte[] make(Request request) throws IOException, InterruptedException;
+    }
+
+    private final ReaderBudget budget;
+    private final String mediaType;
+    private final Maker maker;
+
+    /** @param mediaType {@link Call#BYTES} or {@link Call#JSON} */
+    BudgetedAnswers(ReaderBudget budget, String mediaType, Maker maker) {
+        this.budget = budget;
+        this.mediaType = mediaType;
+        this.maker = maker;
+    }
+
+    @Override
+    public void answer(Request request) throws IOException, InterruptedException {
+        if (!answersAtOnce(request)) {
+            try (ReaderBudget.Hold hold = budget.open(request.application())) {
+                reserve(hold);
+                byte[] answer = maker.make(request);
+                hold.keep(answer.length);
+                send(request, answer);
+            }
+        }
+    }
+
+    /** Makes the answer before it asks for room, since most answers are small, and many first wait for a quorum. */
+    private boolean answersAtOnce(Request request) throws IOException, InterruptedException {
+        byte[] answer = maker.make(request);
+        if (answer.length <= UNCOUNTED_BYTES_MAX) {
+            send(request, answer);
+            return true;
+        }
+        try (ReaderBudget.Hold hold = budget.open(request.application())) {
+            if (!hold.tryReserve()) {
+                return false;
+            }
+            hold.keep(answer.length);
+            send(request, answer);
+            return true;
+        }
+    }
+
+    private static void reserve(ReaderBudget.Hold hold) throws InterruptedException {
+        try {
+            var unused = hold.reserve();
+        } catch (ProblemException e) {
+            // Released libraries repeat these calls after the status 503, and not after 429.
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void send(Request request, byte[] answer) throws IOException {
+        if (mediaType.equals(Call.JSON)) {
+            request.json(HttpURLConnection.HTTP_OK, answer);
+        } else {
+            request.bytes(answer);
+        }
+    }
+}
