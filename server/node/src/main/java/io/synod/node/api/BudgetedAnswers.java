@@ -34,7 +34,7 @@ final class BudgetedAnswers implements Handler {
     @Override
     public void answer(Request request) throws IOException, InterruptedException {
         if (!answersAtOnce(request)) {
-            try (ReaderBudget.Hold hold = budget.open(request.application())) {
+            try (ReaderBudget.Hold hold = request.openHold(budget)) {
                 reserve(hold);
                 byte[] answer = maker.make(request);
                 hold.keep(answer.length);
@@ -50,7 +50,7 @@ final class BudgetedAnswers implements Handler {
             send(request, answer);
             return true;
         }
-        try (ReaderBudget.Hold hold = budget.open(request.application())) {
+        try (ReaderBudget.Hold hold = request.openHold(budget)) {
             if (!hold.tryReserve()) {
                 return false;
             }

@@ -104,7 +104,7 @@ final class ValueLines {
         }
         Interest interest = new Interest(range.client(), range.start().streams(), false, range.to());
         try (LogWatch.Follower follower = subscribers.watch().follow(interest);
-                ReaderBudget.Hold hold = subscribers.budget().open(request.application())) {
+                ReaderBudget.Hold hold = request.openHold(subscribers.budget())) {
             Writer writer = new Writer(range, request, hold);
             TokenWatch watch = TokenWatch.start(request.caller(), () -> {
                 writer.hasTokenEnded = true;

@@ -44,7 +44,7 @@ public final class ValueReads implements Handler {
             lines.write(range, request);
             return;
         }
-        try (ReaderBudget.Hold hold = budget.open(request.application())) {
+        try (ReaderBudget.Hold hold = request.openHold(budget)) {
             ValuePage page = pages.page(request.query(), hold);
             // The request may have waited for a minute, and must not get what was written after its token ended.
             Caller caller = request.caller();

@@ -27,6 +27,11 @@ public interface Exchange extends PeerExchange {
         return source();
     }
 
+    /** Returns how many bytes of the server's buffers count against the readers' budget while a read is open. */
+    default int bufferBytes() {
+        return 0;
+    }
+
     /** Returns the name by which the request calls this host, without a port. */
     String host();
 

@@ -78,6 +78,11 @@ public final class Request {
         return ReaderBudget.applicationOf(caller, exchange.origin());
     }
 
+    /** Returns the hold for the answer to this request. */
+    public ReaderBudget.Hold openHold(ReaderBudget budget) {
+        return budget.open(application(), exchange.bufferBytes());
+    }
+
     /** Returns what the caller may read and write. */
     public Rights rights() {
         return Rights.of(caller);

@@ -23,7 +23,7 @@ public final class ReaderBudget {
 
     /** Says why a reader is refused. It fits into the Close frame of a WebSocket. */
     public static final String REFUSAL =
-            "the memory for readers is used up by values that they do not take; close unused readers, or try later";
+            "the memory for readers is used up at this learner; close unused readers, or try later";
 
     private static final Duration WAIT = Duration.ofSeconds(2);
     private static final long PAUSE_MILLIS_MAX = 16;
@@ -33,7 +33,7 @@ public final class ReaderBudget {
     /** A read takes this part of what its application lacks to hold as much as is free. */
     private static final int READ_DIVISOR = 32;
 
-    /** An application gets no new reader once it holds so many times the free bytes: alone, at three quarters. */
+    /** An application gets no new reader once it holds so many times the free bytes: alone, near three quarters. */
     private static final int NEW_READER_FACTOR = 3;
 
     /** The factor is higher for running readers, so that they go on beside leaked ones of their own application. */
@@ -48,9 +48,12 @@ public final class ReaderBudget {
         volatile boolean isRefused;
         int holds;
         long bytes;
+        long bufferBytes;
     }
 
     private final long waitNanos;
+    /** New readers leave so much free, since the buffers of idle readers could otherwise stop all reads for good. */
+    private final long spareBytes;
     /** This object's monitor guards these fields, and the numbers of each account. */
     private final Map<Object, Account> accounts = new HashMap<>();
     private long freeBytes;
@@ -62,6 +65,7 @@ public final class ReaderBudget {
     /** @param wait how long {@link Hold#reserve} waits at most */
     public ReaderBudget(long bytesMax, Duration wait) {
         this.freeBytes = bytesMax;
+        this.spareBytes = bytesMax / 32;
         this.waitNanos = wait.toNanos();
     }
 
@@ -81,10 +85,15 @@ public final class ReaderBudget {
     }
 
     /** Returns the hold of a new reader, which has no bytes yet. Equal arguments stand for one application. */
-    public synchronized Hold open(Object application) {
+    public Hold open(Object application) {
+        return open(application, 0);
+    }
+
+    /** @param bufferBytes count from the first reservation until the hold is closed, also while the reader is idle */
+    public synchronized Hold open(Object application, int bufferBytes) {
         Account account = accounts.computeIfAbsent(application, absent -> new Account());
         account.holds++;
-        return new Hold(application, account);
+        return new Hold(application, account, bufferBytes);
     }
 
     /** The bytes of one reader. One thread at a time uses it, and closes it once. */
@@ -92,11 +101,13 @@ public final class ReaderBudget {
 
         private final Object application;
         private final Account account;
+        private final int bufferBytes;
         private long bytes;
         private long readBytes;
         private boolean isRunning;
 
-        private Hold(Object application, Account account) {
+        private Hold(Object application, Account account, int bufferBytes) {
+            this.bufferBytes = bufferBytes;
             this.application = application;
             this.account = account;
         }
@@ -150,18 +161,25 @@ public final class ReaderBudget {
 
         private boolean take() {
             synchronized (ReaderBudget.this) {
-                if (account.bytes >= (isRunning ? RUNNING_READER_FACTOR : NEW_READER_FACTOR) * freeBytes) {
+                if (isRunning ? account.bytes >= RUNNING_READER_FACTOR * freeBytes
+                        : account.bytes + account.bufferBytes >= NEW_READER_FACTOR * (freeBytes - spareBytes)) {
                     return false;
                 }
                 if (!isRunning) {
                     isRunning = true;
                     account.isRefused = false;
+                    countBuffers(bufferBytes);
                 }
                 readBytes = Math.clamp((freeBytes - account.bytes) / READ_DIVISOR, READ_BYTES_MIN, READ_BYTES_MAX);
                 // Even a small read loads a whole instance, and gets at least one whole append.
                 keep(READ_BYTES_MAX);
                 return true;
             }
+        }
+
+        private void countBuffers(int added) {
+            account.bufferBytes += added;
+            freeBytes -= added;
         }
 
         /** Returns after how many bytes of values the reserved read should end. */
@@ -178,7 +196,7 @@ public final class ReaderBudget {
             }
         }
 
-        /** Gives all bytes back. */
+        /** Gives the bytes of a read back. */
         public void release() {
             keep(0);
         }
@@ -187,6 +205,7 @@ public final class ReaderBudget {
         public void close() {
             synchronized (ReaderBudget.this) {
                 release();
+                countBuffers(isRunning ? -bufferBytes : 0);
                 if (--account.holds == 0) {
                     accounts.remove(application);
                 }

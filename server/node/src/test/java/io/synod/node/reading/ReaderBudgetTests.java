@@ -30,7 +30,7 @@ class ReaderBudgetTests {
     @Test
     void readsShrinkSoThatManySlowReadersFit() {
         List<ReaderBudget.Hold> slow = leak("games");
-        assertThat(slow).hasSizeGreaterThan(2_000);
+        assertThat(slow).hasSizeGreaterThan(1_800);
         assertThat(slow.subList(0, 32)).allMatch(hold -> hold.readBytes() == MIB);
     }
 
@@ -55,7 +55,23 @@ class ReaderBudgetTests {
         for (int team = 0; team < 100; team++) {
             bytes += leak("team-" + team).stream().mapToLong(ReaderBudget.Hold::readBytes).sum();
         }
-        assertThat(bytes).isBetween(127 * MIB, 129 * MIB);
+        assertThat(bytes).isBetween(120 * MIB, 128 * MIB);
+    }
+
+    @Test
+    void theBuffersOfIdleReadersAreBoundedAndStopNoRunningReader() {
+        List<ReaderBudget.Hold> idle = new ArrayList<>();
+        for (int i = 0; i < 4_096; i++) {
+            ReaderBudget.Hold hold = budget.open("team-" + i, 64 << 10);
+            if (hold.tryReserve()) {
+                hold.release();
+                idle.add(hold);
+            }
+        }
+        assertThat(idle).hasSizeBetween(1_900, 2_048);
+        assertThat(idle.getFirst().tryReserve()).isTrue();
+        idle.forEach(ReaderBudget.Hold::close);
+        assertThat(leak("games")).hasSizeGreaterThan(1_800);
     }
 
     @Test

@@ -55,6 +55,12 @@ final class ServletExchange implements Exchange {
         return request.getRemoteAddr();
     }
 
+    /** Counts Tomcat's buffer for the request's head. Its other buffers fit into the rest of the heap. */
+    @Override
+    public int bufferBytes() {
+        return 48 << 10;
+    }
+
     @Override
     public String host() {
         return request.getServerName();
