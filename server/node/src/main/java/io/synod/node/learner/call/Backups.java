@@ -9,6 +9,7 @@ import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LearnerStore;
@@ -23,6 +24,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,6 +188,9 @@ public final class Backups {
             held = CopyCheck.read(copy.directory(), engine, file -> !named || files.sumIfNew(file));
         } catch (IOException e) {
             drop(name);
+            if (e instanceof CopyCheck.UnreadableException unreadable) {
+                readFromStore(unreadable.instances());
+            }
             throw damaged(String.valueOf(e.getMessage()));
         }
         if (named) {
@@ -194,6 +199,15 @@ public final class Backups {
             copies.noteUnread(name, files.unread());
         }
         return described(held.first(), held.last(), files.list());
+    }
+
+    /** The copy shares its files with the store, which stops counting as a sound copy only once it meets the damage. */
+    private void readFromStore(LongStream instances) {
+        try {
+            instances.forEach(store::read);
+        } catch (RecordDamagedException e) {
+            // The store has logged and reported the damage.
+        }
     }
 
     private static ProblemException damaged(String what) {

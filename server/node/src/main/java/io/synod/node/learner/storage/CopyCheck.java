@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Reads a copy of a learner's data directory without changing it. A learner finds damage in its store only when
@@ -39,6 +40,24 @@ public final class CopyCheck {
     public interface Choice {
         /** Is asked just before the file would be read, so that the caller can share that read of the disk. */
         boolean includes(Path file) throws IOException;
+    }
+
+    /** At least one of some instances cannot be read. */
+    public static final class UnreadableException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final long first;
+        private final long last;
+
+        private UnreadableException(long first, long last, IOException cause) {
+            super(cause.getMessage(), cause);
+            this.first = first;
+            this.last = last;
+        }
+
+        public LongStream instances() {
+            return LongStream.rangeClosed(first, last);
+        }
     }
 
     private CopyCheck() {}
@@ -93,7 +112,11 @@ public final class CopyCheck {
 
     private static void readRange(LogTable table, long first, long last) throws IOException {
         if (first <= last) {
-            table.requireReadable(first, last);
+            try {
+                table.requireReadable(first, last);
+            } catch (IOException e) {
+                throw new UnreadableException(first, last, e);
+            }
         }
     }
 
