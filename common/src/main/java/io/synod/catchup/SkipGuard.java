@@ -100,8 +100,8 @@ public final class SkipGuard {
     /** Says how an operator lets the learner skip to a snapshot, and what that costs. */
     String remedy(long next, long snapshot) {
         long first = keeper.firstStored();
-        return "If no copy is left, a restart with paxos.learner.skip-through=" + snapshot + " gives up instances "
-                + next + " to " + snapshot
+        return "Bring back a learner or a former directory that has the instance. If no copy is left, a restart with"
+                + " paxos.learner.skip-through=" + snapshot + " gives up instances " + next + " to " + snapshot
                 + (first < next ? ", and deletes instances " + first + " to " + (next - 1) + " from this learner" : "");
     }
 }
