@@ -1,5 +1,10 @@
 package io.synod.answer;
 
+import org.jspecify.annotations.Nullable;
+
 /** A change that the leader has proposed. */
 @JsonDoc(name = "Proposed")
-public record ProposedChange(@JsonDoc("The number of the new membership") int number) {}
+@OmitsNull
+public record ProposedChange(
+        @JsonDoc("The number of the new membership") int number,
+        @JsonDoc(value = "What the leader could not check", optional = true) @Nullable String warning) {}

@@ -87,7 +87,7 @@ public record HttpProtection(boolean tokens, boolean tls) {
         List<String> arguments = new ArrayList<>();
         if (tokens) {
             arguments.add("--paxos.security.tokens-file=" + ENTRIES);
-            if (type != NodeType.ACCEPTOR && type != NodeType.PROPOSER) {
+            if (type != NodeType.ACCEPTOR) {
                 arguments.add("--paxos.security.http-token-file=" + SERVICE_TOKEN);
             }
         }

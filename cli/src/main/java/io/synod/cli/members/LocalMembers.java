@@ -158,7 +158,8 @@ public final class LocalMembers {
 
     private MembersCalls calls() {
         ClusterFile file = ClusterFile.read(data.planFile());
-        return new MembersCalls(file, file.calls(tokenFile), deadline, progress::state).confirming(mayLoseLog);
+        return new MembersCalls(file, file.calls(tokenFile), deadline, progress::state).confirming(mayLoseLog)
+                .warningTo(progress::line);
     }
 
     private static NodeId nodeOf(ServiceName service) {

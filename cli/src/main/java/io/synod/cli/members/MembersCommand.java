@@ -122,8 +122,8 @@ public final class MembersCommand implements Callable<Integer> {
         if (confirmed && (action == null || action == Action.add || action == Action.lead)) {
             throw new CommandFailure(ExitStatus.USAGE, "only remove, replace and move take --yes");
         }
-        MembersCalls calls =
-                new MembersCalls(file, cluster.calls(file), deadline, progress::state).confirming(confirmed);
+        MembersCalls calls = new MembersCalls(file, cluster.calls(file), deadline, progress::state)
+                .confirming(confirmed).warningTo(progress::line);
         Members members = action == null ? calls.look()
                 : action == Action.lead ? calls.lead(leaderId()) : change(action, calls, progress);
         // The file of a cluster on this host has just been changed with the members.

@@ -52,6 +52,7 @@ public final class MembersCalls {
     private ClusterFile cluster;
     private @Nullable JsonCalls leader;
     private boolean mayLoseLog;
+    private Consumer<String> warnings;
 
     /**
      * Makes calls that end together.
@@ -64,11 +65,18 @@ public final class MembersCalls {
         this.calls = calls;
         this.endNanos = System.nanoTime() + deadline.toNanos();
         this.progress = progress;
+        this.warnings = progress;
     }
 
     /** Sets whether a learner may leave with the last copy of a part of the log, and returns these calls. */
     public MembersCalls confirming(boolean isConfirmed) {
         mayLoseLog = isConfirmed;
+        return this;
+    }
+
+    /** Sets where the leader's warnings go in place of the progress, and returns these calls. */
+    public MembersCalls warningTo(Consumer<String> lines) {
+        warnings = lines;
         return this;
     }
 
@@ -269,7 +277,11 @@ public final class MembersCalls {
         try {
             JsonCalls.Answer answer = rest.post(PATH, request, ANSWER_MAX);
             if (answer.isOk()) {
-                return OptionalInt.of(answer.as(ProposedChange.class).number());
+                ProposedChange proposed = answer.as(ProposedChange.class);
+                if (proposed.warning() != null) {
+                    warnings.accept("warning: " + proposed.warning());
+                }
+                return OptionalInt.of(proposed.number());
             }
             if (answer.body().path("lastCopy").asBoolean(false)) {
                 throw new CommandFailure(ExitStatus.REFUSED, answer.problem(), new LastCopyException());

@@ -4,6 +4,7 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.answer.ProposedChange;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.problem.ProblemException;
@@ -93,10 +94,11 @@ class KeptHistoryTests {
         until(() -> first(cluster, name) > 1);
     }
 
-    private static int remove(InProcessCluster cluster, String name, boolean isConfirmed) throws InterruptedException {
+    private static ProposedChange remove(InProcessCluster cluster, String name, boolean isConfirmed)
+            throws InterruptedException {
         MemberCalls members = cluster.node("proposer-0").proposer().members();
         until(() -> members.members().waitsFor() == null);
-        return members.change(null, name, null, null, null, isConfirmed, _ -> {}).number();
+        return members.change(null, name, null, null, null, isConfirmed, _ -> {});
     }
 
     @Test
@@ -138,6 +140,31 @@ class KeptHistoryTests {
             restart(cluster, FIRST, advice.group());
             assertThat(cluster.read(FIRST)).endsWith(cluster.submitted().getLast());
             assertThat(first(cluster, FIRST)).isEqualTo(Long.parseLong(advice.group(1)) + 1);
+        }
+    }
+
+    @Test
+    void k7AStoreInWhichABackupHasFoundDamageDoesNotCountAsACopy() throws Exception {
+        try (InProcessCluster cluster = cluster(2)) {
+            cluster.submit(VALUES_OF_A_SNAPSHOT);
+            awaitPresent(cluster, SECOND);
+            cluster.stop(SECOND);
+            flipBitInLog(SECOND);
+            cluster.start(SECOND);
+            assertThatThrownBy(() -> cluster.node(SECOND).learner().backups().take("nightly"))
+                    .hasMessageContaining("cannot be read");
+
+            assertThatThrownBy(() -> remove(cluster, FIRST, false)).hasMessageContaining("in a damaged store");
+        }
+    }
+
+    @Test
+    void k7ALeaderThatCanAskNoLearnerSaysSo() throws Exception {
+        try (InProcessCluster cluster = cluster(2)) {
+            cluster.submit(1);
+            cluster.refuse("/peer/holding", 401);
+
+            assertThat(remove(cluster, FIRST, false).warning()).contains("keep the data of [learner-0]");
         }
     }
 
@@ -213,11 +240,11 @@ class KeptHistoryTests {
             shrink(cluster, THIRD);
             assertThatThrownBy(() -> remove(cluster, FIRST, false))
                     .hasMessageContainingAll("learner-0 may have the last copy", "it holds instances 1 to", "--yes");
-            assertThat(remove(cluster, THIRD, false)).isEqualTo(2);
+            assertThat(remove(cluster, THIRD, false)).isEqualTo(new ProposedChange(2, null));
 
             cluster.stop(FIRST);
             assertThatThrownBy(() -> remove(cluster, FIRST, false)).hasMessageContaining("it does not say what it");
-            assertThat(remove(cluster, FIRST, true)).isEqualTo(3);
+            assertThat(remove(cluster, FIRST, true)).isEqualTo(new ProposedChange(3, null));
         }
     }
 }

@@ -38,22 +38,31 @@ public final class LeavingLearners {
     }
 
     /**
-     * Returns why a change must not be made; null if it may.
+     * What the learners' answers say about a change.
+     *
+     * @param objection why the change must not be made; null if it may
+     * @param warning what the operator must check instead, if no learner has answered; otherwise null
+     */
+    record Finding(@Nullable String objection, @Nullable String warning) {}
+
+    /**
+     * Judges a change.
      *
      * @param trimmed the instance up to which only learners have the log
      */
-    @Nullable
-    String objection(Membership present, Membership next, long trimmed) throws InterruptedException {
+    Finding judge(Membership present, Membership next, long trimmed) throws InterruptedException {
         Map<NodeId, Holding> holdings = survey.ask(present, next);
         if (holdings.isEmpty()) {
             // Earlier versions needed no way from a proposer to the learners' HTTP ports.
-            log.warn("No learner tells this proposer what it holds, so {} may take the last copy of the log's beginning"
-                    + " out of the cluster: keep the data until 'synod retention' shows another copy. To ask, a"
-                    + " proposer needs the learners' paxos.security.http-token-file and paxos.learner.peers",
-                    of(present, next));
-            return null;
+            String warning = "no learner has told the leader what it holds, so keep the data of " + of(present, next)
+                    + " until 'synod retention' shows that another learner begins as early. To ask, a proposer needs"
+                    + " the learners' paxos.security.http-token-file and paxos.learner.peers";
+            log.warn("A learner may leave with the last copy of a part of the log: {}", warning);
+            return new Finding(null, warning);
         }
         RemovalGuard guard = new RemovalGuard(next.layout().learnerNodes(), holdings, trimmed, presumesDisks);
-        return of(present, next).stream().map(guard::objection).filter(Objects::nonNull).findFirst().orElse(null);
+        return new Finding(
+                of(present, next).stream().map(guard::objection).filter(Objects::nonNull).findFirst().orElse(null),
+                null);
     }
 }

@@ -100,14 +100,14 @@ public final class MemberCalls {
                 + " remove=" + change.removed() + (level == null ? "" : " level=" + level)
                 + (mayLoseLog ? " confirmed" : ""));
         try {
-            return new ProposedChange(propose(change, mayLoseLog));
+            return propose(change, mayLoseLog);
         } catch (LoopUnavailableException e) {
             throw ProblemException.unavailable(e);
         }
     }
 
     /** Proposes the change, again and again while a node that must be heard has not answered. */
-    private int propose(MembershipChange change, boolean mayLoseLog) throws InterruptedException {
+    private ProposedChange propose(MembershipChange change, boolean mayLoseLog) throws InterruptedException {
         long endNanos = System.nanoTime() + HEAR_NANOS_MAX;
         List<NodeId> notMoved =
                 loop.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
@@ -118,11 +118,12 @@ public final class MemberCalls {
         }
         // The learners' answers hold only for the membership about which they were asked.
         int clearedThrough = mayLoseLog ? Integer.MAX_VALUE : 0;
+        String warning = null;
         while (true) {
             boolean isLast = System.nanoTime() - endNanos > 0;
             switch (attempt(change, clearedThrough)) {
                 case Proposed(int number) -> {
-                    return number;
+                    return new ProposedChange(number, warning);
                 }
                 case Refused(RefusedException why) -> {
                     if (!why.isPassing() || isLast) {
@@ -132,12 +133,13 @@ public final class MemberCalls {
                 }
                 case Checked(Membership present, Membership next, long trimmed) -> {
                     long askedNanos = System.nanoTime();
-                    String objection = leaving.objection(present, next, trimmed);
-                    if (objection != null) {
-                        throw giveUp(change, objection + ". Start the learners that are down, or add one with room for"
-                                + " the whole log and let it catch up. To give that part up, repeat the change with"
-                                + " --yes (\"confirm\":true)").with("lastCopy", true);
+                    LeavingLearners.Finding finding = leaving.judge(present, next, trimmed);
+                    if (finding.objection() != null) {
+                        throw giveUp(change, finding.objection() + ". Start any learner that is down, or add one with"
+                                + " room for the whole log and let it catch up. To give that part up, repeat the change"
+                                + " with --yes (\"confirm\":true)").with("lastCopy", true);
                     }
+                    warning = finding.warning();
                     clearedThrough = next.number();
                     // The answers to the proposer's probes may have expired meanwhile.
                     endNanos += System.nanoTime() - askedNanos;
