@@ -45,7 +45,7 @@ class ServiceMutantTests {
                 Arguments.of("skips cached values", "io.synod.node.learner.log.StreamCache", "RecordedValues.replay",
                         Mix.STREAMS, "model: "),
                 Arguments.of("skips whatever no peer gives", "io.synod.catchup.CatchUp", "SkipGuard.restrict",
-                        Mix.SNAPSHOTS, "K6: "),
+                        Mix.OPERATIONS, "K6: "),
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),
