@@ -390,7 +390,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "a69082342ec819dee55ff1c04464d9c2426175662e70b7ac771cdae1476c5286"
+    synod/checksum: "181fb4d5d4277d5f44412b6a936e179649504f1df9610e45d63ac2a9ff77483a"
 spec:
   serviceName: "acceptor"
   replicas: 3
@@ -515,7 +515,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "245626b5cd3019625b0013b3e88b542ad4e652c376ac0cd649c80b24ca0e62f7"
+    synod/checksum: "2b309c3107d2c5ccc7b33e9fc3413637850716dcc3fb1e723cb4e9482b31567d"
 spec:
   serviceName: "learner"
   replicas: 2
@@ -642,7 +642,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "907a9d421fbfa33e1fa8d46b5256a36a500b92cde513ceaefdd8568ba37fff2a"
+    synod/checksum: "379999205eb73ada97426476ab75f597f4b906fa16f0738607b5cec1dcb20409"
 spec:
   serviceName: "proposer"
   replicas: 2
