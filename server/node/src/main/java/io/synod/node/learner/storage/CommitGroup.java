@@ -58,6 +58,7 @@ record CommitGroup(List<LogChange> changes, long handedBytes) {
                 }
                 case LogChange.SnapshotDropped unused -> changes.add(change);
                 case LogChange.Cut unused -> changes.add(change);
+                case LogChange.Prepended unused -> changes.add(change);
                 case LogChange.Truncated unused -> changes.add(change);
                 case LogChange.ErasureBegun unused -> changes.add(change);
                 case LogChange.ErasuresDropped unused -> changes.add(change);

@@ -24,6 +24,7 @@ public sealed interface LogChange {
             case Truncated truncated -> snapshots.tailSet(truncated.last(), false).clear();
             case Appended unused -> {}
             case Cut unused -> {}
+            case Prepended unused -> {}
             case ErasureBegun unused -> {}
             case ErasuresDropped unused -> {}
             case Awaited unused -> {}
@@ -56,6 +57,9 @@ public sealed interface LogChange {
 
     /** The log is dropped up to a mark, and the mark stays. */
     record Cut(long through) implements LogChange {}
+
+    /** The log begins with an earlier instance again, and has a mark before it. An instance without a record is a hole. */
+    record Prepended(long first, Mark mark) implements LogChange {}
 
     /** All instances, snapshots and marks after an instance are dropped. */
     record Truncated(long last) implements LogChange {}

@@ -3,16 +3,18 @@ package io.synod.node.learner.storage;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.function.BiConsumer;
 
 /**
  * The engine operations that a learner's store needs. One thread makes one commit at a time, and any thread may read.
- * One other thread may rewrite and purge meanwhile.
+ * One other thread at a time may check, mend, fill, rewrite and purge meanwhile.
  */
 public interface LogTable extends AutoCloseable {
 
@@ -46,9 +48,21 @@ public interface LogTable extends AutoCloseable {
     }
 
     /**
-     * Reads which instances, marks and snapshots the engine holds. It is called once, before the first commit.
+     * The outcome of a {@linkplain #check check}.
      *
-     * @throws IOException if a record cannot be read or understood
+     * @param covered the instances that were checked; some of them may be cut
+     * @param bytes how many bytes were read
+     * @param unreadable those of the covered instances that are missing or damaged
+     * @param what the first error, with its file; empty if there was none
+     */
+    record Checked(InstanceRanges.Range covered, long bytes, InstanceRanges unreadable, String what) {}
+
+    /**
+     * Reads which instances, marks and snapshots the engine holds. It is called once, before the first commit. Damaged
+     * or missing files of instances and snapshots do not fail it. Their instances count as kept, and a snapshot that
+     * cannot be read is left out.
+     *
+     * @throws IOException if another record cannot be read or understood
      */
     Loaded load() throws IOException;
 
@@ -81,6 +95,43 @@ public interface LogTable extends AutoCloseable {
      * @param directory the target directory, which this method creates
      */
     void copyTo(Path directory) throws IOException;
+
+    /**
+     * Reads the file that has a committed instance anew, so that the engine compares all of it with its checksums. An
+     * instance in no file is checked together with some of its neighbours. A damaged file that has lost no kept record
+     * is mended at once.
+     *
+     * @throws IOException if the check cannot be made now, which says nothing about the records
+     */
+    Checked check(long instance) throws IOException, InterruptedException;
+
+    /**
+     * Checks the files that have no instances, and mends those that are damaged. A snapshot that cannot be read has no
+     * record afterwards.
+     *
+     * @return how many bytes were read
+     */
+    long mendOtherFiles() throws IOException, InterruptedException;
+
+    /**
+     * Replaces the damaged or missing files of some instances by files with the records that can still be read. The
+     * other instances have no record afterwards. A crash loses no readable record, and readers miss none meanwhile.
+     */
+    void mend(InstanceRanges.Range instances) throws IOException, InterruptedException;
+
+    /**
+     * Durably stores the records of instances that are missing, damaged or cut, and mends their files if necessary.
+     * Cut instances are kept only once a {@link LogChange.Prepended} follows, with no reclaim or purge in between.
+     *
+     * @param instances consecutive instances in ascending order, none after the last committed one
+     */
+    void fill(List<Delivered> instances) throws IOException, InterruptedException;
+
+    /**
+     * Sets who is told, with the error, of the unreadable instances that any mending is about to drop. A rewrite and a
+     * purge mend the damaged files that they meet.
+     */
+    void whenUnreadable(BiConsumer<InstanceRanges, String> listener);
 
     /** Frees the disk space of cut instances where that is cheap. */
     void reclaim(long first);
