@@ -5,6 +5,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
 import io.synod.runtime.thread.Activities;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -71,6 +73,7 @@ final class RocksLogTable implements LogTable {
     private final NavigableSet<Long> keptSnapshots = new TreeSet<>();
     /** The first instance that is kept, as far as that is durable. */
     private volatile long firstKept = 1;
+    private volatile BiConsumer<InstanceRanges, String> listener = (instances, what) -> {};
 
     private RocksLogTable(StoreIdentity identity, RocksEngine engine) {
         this.identity = identity;
@@ -207,6 +210,8 @@ final class RocksLogTable implements LogTable {
                 change.applyTo(keptSnapshots);
                 if (change instanceof LogChange.Cut(long cut)) {
                     firstKept = cut + 1;
+                } else if (change instanceof LogChange.Prepended prepended) {
+                    firstKept = prepended.first();
                 } else if (change instanceof LogChange.Replaced replaced) {
                     firstKept = replaced.snapshot().instance() + 1;
                 }
@@ -243,6 +248,7 @@ final class RocksLogTable implements LogTable {
                 case LogChange.SnapshotTaken unused -> {}
                 case LogChange.SnapshotDropped unused -> {}
                 case LogChange.Cut unused -> {}
+                case LogChange.Prepended unused -> {}
             }
         }
         return bytes;
@@ -289,6 +295,10 @@ final class RocksLogTable implements LogTable {
             }
             case LogChange.SnapshotDropped(long instance) -> batch.delete(snapshots, LogRecords.number(instance));
             case LogChange.Cut(long through) -> cut(through);
+            case LogChange.Prepended(long first, Mark mark) -> {
+                batch.put(state, LogRecords.FIRST, LogRecords.number(first));
+                batch.put(state, LogRecords.markKey(first - 1), LogRecords.mark(mark));
+            }
             case LogChange.Truncated(long last) -> {
                 batch.delete(state, LogRecords.SORTED);
                 batch.deleteRange(log, LogRecords.number(last + 1), LogRecords.number(Long.MAX_VALUE));
@@ -383,6 +393,90 @@ final class RocksLogTable implements LogTable {
     @Override
     public void copyTo(Path directory) throws IOException {
         engine.copyTo(directory);
+    }
+
+    @Override
+    public Checked check(long instance) {
+        engine.flush();
+        var covered = db.getColumnFamilyMetaData(log).levels().stream().flatMap(level -> level.files().stream())
+                .map(file -> new InstanceRanges.Range(Math.max(1, LogRecords.number(file.smallestKey())),
+                        LogRecords.number(file.largestKey())))
+                .filter(range -> range.contains(instance) && range.last() < Long.MAX_VALUE).findFirst()
+                .orElse(new InstanceRanges.Range(instance, instance));
+        InstanceRanges unreadable = InstanceRanges.NONE;
+        long bytes = 0;
+        String what = "";
+        for (long at = Math.max(covered.first(), firstKept); at <= covered.last(); at++) {
+            try {
+                requireReadable(at, at);
+                bytes += read(at).length;
+            } catch (IOException e) {
+                unreadable = unreadable.union(InstanceRanges.of(at, at));
+                what = what.isEmpty() ? String.valueOf(e.getMessage()) : what;
+            }
+        }
+        return new Checked(covered, bytes, unreadable, what);
+    }
+
+    @Override
+    public long mendOtherFiles() throws IOException {
+        try {
+            return snapshotBytes().values().stream().mapToLong(Integer::longValue).sum();
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot be read", e);
+        }
+    }
+
+    @Override
+    public void mend(InstanceRanges.Range instances) throws IOException {
+        for (long next = instances.first(); next <= instances.last();) {
+            Checked checked = check(next);
+            next = checked.covered().last() + 1;
+            if (checked.what().startsWith("RocksDB")) {
+                listener.accept(checked.unreadable(), checked.what());
+                TreeMap<Long, byte[]> sound = new TreeMap<>();
+                for (long at = Math.max(checked.covered().first(), firstKept); at < next; at++) {
+                    if (!checked.unreadable().contains(at)) {
+                        sound.put(at, read(at));
+                    }
+                }
+                var ends = List.of(LogRecords.number(checked.covered().first()), LogRecords.number(next - 1));
+                try {
+                    db.compactRange(log, ends.getFirst(), ends.getLast());
+                    db.deleteFilesInRanges(log, ends, true);
+                } catch (RocksDBException e) {
+                    throw RocksEngine.failed("cannot mend a file", e);
+                }
+                add(sound);
+            }
+        }
+    }
+
+    @Override
+    public void fill(List<Delivered> instances) throws IOException {
+        mend(new InstanceRanges.Range(instances.getFirst().instance(), instances.getLast().instance()));
+        TreeMap<Long, byte[]> records = new TreeMap<>();
+        instances.forEach(delivered -> records.put(delivered.instance(), LogRecords.record(delivered)));
+        add(records);
+    }
+
+    private void add(NavigableMap<Long, byte[]> records) throws IOException {
+        commits.lock();
+        try {
+            for (var record : records.entrySet()) {
+                db.put(log, LogRecords.number(record.getKey()), record.getValue());
+            }
+            engine.flush();
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot add records", e);
+        } finally {
+            commits.unlock();
+        }
+    }
+
+    @Override
+    public void whenUnreadable(BiConsumer<InstanceRanges, String> told) {
+        listener = told;
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.synod.node.learner.storage;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
+import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** An engine whose disk fails at one commit. */
 final class FailingLogTable implements LogTable {
@@ -52,6 +54,31 @@ final class FailingLogTable implements LogTable {
     @Override
     public void copyTo(Path directory) throws IOException {
         table.copyTo(directory);
+    }
+
+    @Override
+    public Checked check(long instance) throws IOException, InterruptedException {
+        return table.check(instance);
+    }
+
+    @Override
+    public long mendOtherFiles() throws IOException, InterruptedException {
+        return table.mendOtherFiles();
+    }
+
+    @Override
+    public void mend(InstanceRanges.Range instances) throws IOException, InterruptedException {
+        table.mend(instances);
+    }
+
+    @Override
+    public void fill(List<Delivered> instances) throws IOException, InterruptedException {
+        table.fill(instances);
+    }
+
+    @Override
+    public void whenUnreadable(BiConsumer<InstanceRanges, String> listener) {
+        table.whenUnreadable(listener);
     }
 
     @Override
