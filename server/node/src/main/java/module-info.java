@@ -27,6 +27,7 @@ open module synod.node {
     exports io.synod.node.learner.log to synod.embedded;
     exports io.synod.node.learner.peer to synod.embedded;
     exports io.synod.node.learner.record to synod.embedded;
+    exports io.synod.node.learner.repair to synod.embedded;
     exports io.synod.node.learner.storage to synod.embedded;
     exports io.synod.node.newlog to synod.embedded;
     exports io.synod.node.part to synod.embedded;

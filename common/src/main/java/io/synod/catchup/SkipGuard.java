@@ -2,6 +2,8 @@ package io.synod.catchup;
 
 import io.synod.catchup.CatchUpEffect.TakeSnapshot;
 import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
+import io.synod.retention.Census;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import io.synod.role.Deterministic;
@@ -22,6 +24,9 @@ public final class SkipGuard {
     public interface Keeper {
         /** Returns the first instance in the learner's store, or its next instance if the store has none. */
         long firstStored();
+
+        /** Returns whether the learner's store was empty at its start, so that it has only what others just gave. */
+        boolean isNew();
 
         /** Returns the limits that the learner will run with once it is as far as a peer. */
         Retention limitsAt(Holding ahead);
@@ -66,27 +71,26 @@ public final class SkipGuard {
         offers.removeIf(offer -> offer.instance() > through && !justified.contains(offer));
     }
 
-    /** A damaged peer does not count, since it offers only the snapshots after its damage. */
     private boolean hasDropped(String peer, long next, Retention wanted) {
         Holding holding = holdings.get(peer);
-        return holding != null && holding.store() == Holding.Store.SOUND && holding.first() > next
-                && holding.satisfies(wanted);
+        return holding != null && holding.first() > next && holding.satisfies(wanted);
     }
 
     /**
-     * The present limits do not explain the cuts of former, lower limits. If every member says that it lacks the
-     * instance, a learner that stores nothing loses nothing by beginning where they begin. A peer of 0.5.0 or earlier
-     * does not say how much it holds, so its cut is put down to a limit if there is one.
+     * The present limits explain neither the cuts of former limits nor a range that is lost. If every member says that
+     * it lacks the instance, a new learner loses nothing by a skip, since healing brings back what the others have. A
+     * peer of 0.5.0 or earlier does not say how much it holds, so its cut is put down to a limit if there is one.
      */
     private boolean isGoneEverywhere(long next, Retention wanted, List<String> members) {
         List<Holding> further = holdings.values().stream().filter(holding -> holding.last() >= next).toList();
-        long first = further.stream().mapToLong(Holding::first).min().orElse(0);
-        if (!holdings.keySet().containsAll(members) || first <= next || further.stream()
-                .noneMatch(holding -> holding.first() == first && holding.store() != Holding.Store.DAMAGED)) {
+        Census others = new Census(further, 0, 0);
+        if (!holdings.keySet().containsAll(members) || others.readable().contains(next)) {
             return false;
         }
-        return further.stream().filter(holding -> holding.store() == Holding.Store.SOUND)
-                .anyMatch(holding -> keeper.firstStored() >= next
+        InstanceRanges own = InstanceRanges.of(keeper.firstStored(), next - 1);
+        boolean losesNothing = own.isEmpty() || keeper.isNew() && own.minus(others.sound()).isEmpty();
+        return further.stream().filter(Holding::hasDisk)
+                .anyMatch(holding -> losesNothing
                         ? !holding.isCutShortOf(wanted) || !holding.isCutShortOf(holding.policy())
                         : holding.reach().equals(ChosenLimits.NONE) && !wanted.equals(Retention.ALL));
     }
@@ -100,8 +104,8 @@ public final class SkipGuard {
     /** Says how an operator lets the learner skip to a snapshot, and what that costs. */
     String remedy(long next, long snapshot) {
         long first = keeper.firstStored();
-        return "Bring back a learner or a former directory that has the instance. If no copy is left, a restart with"
-                + " paxos.learner.skip-through=" + snapshot + " gives up instances " + next + " to " + snapshot
+        return "Bring back a learner that has the instance, or give a backup or a former directory to 'synod repair"
+                + " --from'. If no copy is left, a restart with paxos.learner.skip-through=" + snapshot + " gives up instances " + next + " to " + snapshot
                 + (first < next ? ", and deletes instances " + first + " to " + (next - 1) + " from this learner" : "");
     }
 }

@@ -64,6 +64,11 @@ public final class Erasures {
         return masked == null ? delivered : masked;
     }
 
+    /** Returns whether an instance may deliver a value of these streams that stays. */
+    public boolean maySpareAt(long instance) {
+        return ends.values().stream().anyMatch(before -> before.instance() <= instance);
+    }
+
     ErasureRules rules() {
         return rules;
     }

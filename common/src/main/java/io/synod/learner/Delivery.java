@@ -73,9 +73,7 @@ final class Delivery {
         this.state = LogState.of(recovered, rules);
         this.durable = new DurableProgress(settings.storing(), rules);
         durable.begin(state.position(), state.applied(), state.appliedBytes());
-        if (recovered.damage() != null) {
-            durable.lost(recovered.damage());
-        }
+        durable.lost(recovered.damage());
         positions.begin(state.position());
         suspectSkipped();
     }
@@ -145,14 +143,22 @@ final class Delivery {
         positions.delivered(instance, runs);
         relay.onDelivered(state, runs);
         durable.delivered(batch.length());
-        if (durable.isSnapshotDue() && state.changes().allowSnapshot(instance)
-                && state.snapshotBytesMax() <= LearnerSnapshot.STATE_BYTES_MAX) {
+        if (durable.isSnapshotDue() && beginSnapshot(logId, nowNanos, effects)) {
             durable.snapshotTaken();
-            snapshot = state.beginSnapshot();
-            writeSnapshot(logId, nowNanos, effects);
         }
         reports.delivered(instance);
         trim.delivered(instance, batch.length(), nowNanos);
+    }
+
+    /** Begins a snapshot after the last instance, and returns false if none may be taken there. */
+    boolean beginSnapshot(LogId logId, long nowNanos, Effects effects) {
+        if (snapshot != null || !state.changes().allowSnapshot(state.position())
+                || state.snapshotBytesMax() > LearnerSnapshot.STATE_BYTES_MAX) {
+            return false;
+        }
+        snapshot = state.beginSnapshot();
+        writeSnapshot(logId, nowNanos, effects);
+        return true;
     }
 
     /** Keeps the bytes of values that may be erased from the store and from readers (rule E8). */

@@ -3,6 +3,7 @@ package io.synod.learner;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.learner.setup.LearnerSettings;
 import io.synod.learner.setup.StoreDamage;
+import io.synod.protocol.InstanceRanges;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ final class DurableProgress {
     private long instancesSinceSnapshot;
     private long bytesSinceSnapshot;
     private @Nullable StoreDamage damage;
+    /** The part of the damage that lies above {@link #beyondHelp}. */
+    private @Nullable StoreDamage blocking;
+    private long beyondHelp;
     private boolean paused;
 
     DurableProgress(LearnerSettings.Storing settings, LearnerRules rules) {
@@ -111,11 +115,20 @@ final class DurableProgress {
     }
 
     /**
-     * Records that part of the store is unreadable. From now on, only instances before the first damaged instance count
-     * as durable, even if later instances are stored.
+     * Records which instances of the store are unreadable; null for none. Only the instances before the first hole
+     * count as durable, even if later instances are stored.
      */
-    void lost(StoreDamage lost) {
+    void lost(@Nullable StoreDamage lost) {
         damage = lost;
+        blocking = lost == null ? null : lost.without(InstanceRanges.of(1, beyondHelp));
+    }
+
+    /** Lets the holes up to an instance hold back no trim, because keeping later instances would not fill them. */
+    void passHolesThrough(long instance) {
+        if (instance > beyondHelp) {
+            beyondHelp = instance;
+            lost(damage);
+        }
     }
 
     @Nullable
@@ -129,6 +142,6 @@ final class DurableProgress {
      */
     long through() {
         long durable = rules.durable(delivered, settings.durable() ? stored : delivered);
-        return damage == null ? durable : rules.durableBefore(damage, durable);
+        return blocking == null ? durable : rules.durableBefore(blocking, durable);
     }
 }

@@ -278,17 +278,29 @@ public final class Learner implements Role {
     }
 
     /**
-     * Records that part of the store is unreadable. The learner continues, but only the instances before the damage
-     * still count as durable. If its durable position falls as a result, it reports the lower position under a new
-     * storage id of a higher generation. The new id cancels the learner's earlier reports.
+     * Records which instances of the store are unreadable; null for none. The learner continues, but its log counts as
+     * durable only up to the first hole that no acceptor has trimmed. If that position falls, the learner reports it
+     * under a new storage id of a higher generation, which cancels the earlier reports.
      *
      * @param drawn a random number for the new storage id
      */
-    public void storeDamaged(StoreDamage damage, long drawn) {
+    public void storeDamaged(@Nullable StoreDamage damage, long drawn) {
         long before = delivery.durable().through();
         delivery.durable().lost(damage);
         if (delivery.durable().through() < before) {
             reports.renew(drawn);
+        }
+    }
+
+    /** Lets acceptors trim past the holes up to an instance, which an operator has given up. */
+    public void giveUpHoles(long through) {
+        delivery.durable().passHolesThrough(through);
+    }
+
+    /** Takes a snapshot out of turn, if one may be taken now. A restart then needs none of the instances so far. */
+    public void takeSnapshot(long nowNanos, Effects effects) {
+        if (decisions.isRunning() && hasDelivered() && logId().isKnown()) {
+            var unused = delivery.beginSnapshot(logId(), nowNanos, effects);
         }
     }
 
@@ -444,6 +456,7 @@ public final class Learner implements Role {
     private void onBeacon(Sender from, AcceptorBeacon beacon, long nowNanos) {
         if (decisions.isAcceptor(from) && decisions.acceptors().isOfLog(from.id())) {
             trim.onTrimPoint(beacon.trimPoint(), delivered());
+            delivery.durable().passHolesThrough(beacon.trimPoint());
             leftovers.onBeacon(from.id(), beacon);
             if (beacon.nearlyFull()) {
                 trim.onNearlyFull(from.id(), beacon, delivered(), nowNanos);

@@ -1,11 +1,11 @@
 package io.synod.retention;
 
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.role.Deterministic;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,27 +29,37 @@ public record RemovalGuard(List<NodeId> staying, Map<NodeId, Holding> holdings, 
         // A learner that is empty at its new address has left its store behind.
         Holding leaver = moves ? null : told;
         List<Holding> stayers = staying.stream().filter(holdings::containsKey).map(holdings::get).toList();
-        // A learner that is still catching up may need the leaving one for the rest.
-        long needed = leaver == null ? trimmed : Math.min(trimmed, leaver.last());
-        Stream<Holding> copies =
-                stayers.stream().filter(stayer -> stayer.store() == Holding.Store.SOUND && stayer.last() >= needed);
-        boolean mayLeave = leaver == null
-                ? copies.anyMatch(copy -> !copy.isCutShortOf(copy.policy()))
-                        || !presumesDisks && stayers.stream().noneMatch(Holding::hasDisk)
-                : !leaver.hasDisk() || leaver.last() < leaver.first() || copies.anyMatch(copy -> covers(copy, leaver));
+        Census left = new Census(stayers, 0, 0);
+        boolean mayLeave = leaver == null ? isWhole(left) : onlyAt(leaver, left).isEmpty();
         return mayLeave ? null
                 : leaving + " may have the last copy of a part of the log: it " + inWords(leaver) + ", while "
                         + staying.stream().map(node -> node + " " + inWords(holdings.get(node)))
                                 .collect(Collectors.joining(", and "));
     }
 
-    /**
-     * Learners with equal limits cut at different marks. And while retention keeps cutting, the oldest instances may
-     * have no snapshot before them, so that no new learner could ever get them.
-     */
-    private static boolean covers(Holding stayer, Holding leaver) {
-        return stayer.first() <= leaver.first() || stayer.satisfies(leaver.limits())
-                || leaver.satisfies(leaver.limits()) && stayer.first() <= leaver.firstGiven();
+    /** A silent learner may have whatever the others are known to lack. */
+    private boolean isWhole(Census left) {
+        if (left.holdings().stream().noneMatch(Holding::hasDisk)) {
+            return !presumesDisks;
+        }
+        InstanceRanges needed = left.kept().union(InstanceRanges.of(lastOf(left) + 1, trimmed)).minus(left.givenUp());
+        return needed.minus(left.sound()).isEmpty() && left.holdings().stream()
+                .anyMatch(stayer -> !stayer.isCutShortOf(stayer.policy()) && (stayer.last() > 0 || trimmed == 0));
+    }
+
+    /** Acceptors supply the end of the log, and learners with equal limits cut its beginning at different marks. */
+    private InstanceRanges onlyAt(Holding leaver, Census left) {
+        if (left.holdings().stream().noneMatch(Holding::hasDisk)) {
+            return leaver.sound();
+        }
+        long first = left.holdings().stream().filter(stayer -> stayer.satisfies(leaver.limits()))
+                .mapToLong(Holding::first).max().orElse(1);
+        return leaver.sound().intersection(InstanceRanges.of(first, Math.max(trimmed, lastOf(left))))
+                .minus(left.sound());
+    }
+
+    private static long lastOf(Census left) {
+        return left.kept().isEmpty() ? 0 : left.kept().last();
     }
 
     private static String inWords(@Nullable Holding holding) {

@@ -137,6 +137,26 @@ public final class RetainedLog {
         return onSnapshot(instance, snapshotBytes, timeMillis);
     }
 
+    /**
+     * Records that the log begins earlier, and returns the mark to store before its new first instance.
+     *
+     * @param recordBytes the bytes of the instances that were added
+     * @param timeMillis when the new first instance was decided
+     */
+    public Mark onPrepended(long instance, long recordBytes, long timeMillis) {
+        Mark former = marks.firstEntry().getValue();
+        Mark placed = new Mark(Math.min(timeMillis, former.timeMillis()), former.bytes() - recordBytes);
+        shown = null;
+        first = instance;
+        marks.put(instance - 1, placed);
+        return placed;
+    }
+
+    /** Records that a snapshot cannot be read any more. */
+    public void onSnapshotLost(long instance) {
+        var unused = dropSnapshot(instance);
+    }
+
     /** Drops snapshots until their number and their size are within the limits. */
     public List<Drop> thinSnapshots() {
         List<Drop> drops = new ArrayList<>();
@@ -160,7 +180,8 @@ public final class RetainedLog {
      */
     public List<Drop> cut(long allowed) {
         List<Drop> drops = new ArrayList<>();
-        long cut = Objects.requireNonNullElse(marks.floorKey(allowed), marks.firstKey());
+        // A restart replays the log after the newest snapshot, which is not at the newest mark if one was lost.
+        long cut = Objects.requireNonNullElse(marks.floorKey(Math.min(allowed, base())), marks.firstKey());
         if (cut >= first) {
             shown = null;
             first = cut + 1;

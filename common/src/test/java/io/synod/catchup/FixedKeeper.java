@@ -4,7 +4,11 @@ import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 
 /** A learner that follows its peers' policy. */
-record FixedKeeper(long firstStored, long skipThrough) implements SkipGuard.Keeper {
+record FixedKeeper(long firstStored, long skipThrough, boolean isNew) implements SkipGuard.Keeper {
+
+    FixedKeeper(long firstStored, long skipThrough) {
+        this(firstStored, skipThrough, false);
+    }
 
     @Override
     public Retention limitsAt(Holding ahead) {

@@ -5,7 +5,7 @@ import static io.synod.retention.Holdings.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.catchup.CatchUpEffect.TakeSnapshot;
-import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Holding;
 import io.synod.retention.Holdings;
 import io.synod.retention.Retention;
@@ -29,7 +29,7 @@ class SkipGuardTests {
         for (int i = 0; i < peers.length; i++) {
             guard.onHolding(names.get(i), peers[i]);
             offers.add(new TakeSnapshot(names.get(i), 90));
-            if (peers[i].first() > 11 && peers[i].store() != Holding.Store.DAMAGED) {
+            if (peers[i].first() > 11 && peers[i].holes().isEmpty()) {
                 offers.add(new TakeSnapshot(names.get(i), peers[i].first() - 1));
             }
         }
@@ -46,8 +46,19 @@ class SkipGuardTests {
             assertThat(allowed(keeper, from(51))).isEmpty();
             assertThat(allowed(keeper, SMALL, SMALL)).isEmpty();
             assertThat(allowed(keeper, Holding.inMemory(81, 100), SMALL)).isEmpty();
-            assertThat(allowed(keeper, Holdings.of(Holding.Store.DAMAGED, 51, 50, 50), from(81, 50, 50))).isEmpty();
+            assertThat(allowed(keeper, Holdings.without("11"), Holdings.without("12"))).isEmpty();
         }
+    }
+
+    @Test
+    void onlyANewLearnerWhoseLogOthersHavePassesARangeThatIsLost() {
+        FixedKeeper fresh = new FixedKeeper(1, 0, true);
+        Holding damaged = Holdings.without("11");
+
+        assertThat(allowed(fresh, damaged, damaged)).containsExactly(90L);
+        assertThat(allowed(fresh, damaged)).isEmpty();
+        assertThat(allowed(fresh, Holdings.without("5,11"), SMALL)).isEmpty();
+        assertThat(allowed(STORING, damaged, damaged)).isEmpty();
     }
 
     @Test
@@ -76,7 +87,7 @@ class SkipGuardTests {
     }
 
     private static Holding ofEarlierVersion(Retention limits) {
-        return new Holding(Holding.Store.SOUND, 51, 100, 51, limits, ChosenLimits.NONE, limits, ChosenLimits.NONE);
+        return Holding.onDisk(51, 100, InstanceRanges.NONE, limits);
     }
 
     @Test

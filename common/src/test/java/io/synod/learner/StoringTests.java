@@ -15,6 +15,7 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.SessionId;
@@ -234,7 +235,7 @@ class StoringTests {
         assertThat(harness.deliveredInstances()).as("what comes is delivered").contains(7L);
         harness.service(_ -> harness.learner().stored(7));
         assertThat(reported(harness)).isEqualTo(3);
-        harness.service(_ -> harness.learner().storeDamaged(damage.with(9), 78));
+        harness.service(_ -> harness.learner().storeDamaged(damage.with(InstanceRanges.of(9, 9)), 78));
         assertThat(reported(harness)).isEqualTo(3);
         assertThat(harness.sentToAcceptor(0, Report.class).getLast().storageId()).as("no less is durable")
                 .isEqualTo(renewed);

@@ -4,7 +4,7 @@ import static io.synod.retention.Holdings.UNLIMITED;
 import static io.synod.retention.Holdings.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import java.util.HashMap;
@@ -33,16 +33,22 @@ class RemovalGuardTests {
     }
 
     private static Holding through(long last) {
-        return new Holding(Holding.Store.SOUND, 1, last, 1, Retention.ALL, ChosenLimits.NONE, Retention.ALL,
-                new ChosenLimits(1, 1, last));
+        return Holding.onDisk(1, last, InstanceRanges.NONE, Retention.ALL);
     }
 
     @Test
     void aWholeCopyLeavesOnlyIfASoundDiskThatStaysHasAllThatIsTrimmed() {
         assertThat(mayLeave(from(1), through(90))).isTrue();
         assertThat(mayLeave(from(1), null)).isFalse();
-        assertThat(List.of(through(89), from(51), SMALL, MEMORY, Holdings.of(Holding.Store.DAMAGED, 1, 500, 500)))
+        assertThat(List.of(through(89), from(51), SMALL, MEMORY, Holdings.without("7")))
                 .noneMatch(stayer -> mayLeave(from(1), stayer));
+    }
+
+    @Test
+    void holesMatterOnlyWhereTheLeaverHasTheLastCopy() {
+        assertThat(mayLeave(Holdings.without("7,20"), Holdings.without("7"))).isTrue();
+        assertThat(mayLeave(Holdings.without("7"), Holdings.without("7,20"))).isFalse();
+        assertThat(mayLeave(null, Holdings.without("7"))).isFalse();
     }
 
     @Test

@@ -339,9 +339,9 @@ public final class PaxosProperties {
                     + " instance from another learner. If false, it stops.");
     public static final Property<Long> SKIP_THROUGH = declare(
             "paxos.learner.skip-through", ADVANCED, new Count(0), "0",
-            "Gives up the log through this instance at [a learner that waits](repair.md#a-learner-that-waits) for"
-                    + " instances that no other learner gives. That learner deletes its own log, and continues from a"
-                    + " snapshot.");
+            "Accepts the loss of [the instances that no learner has](repair.md#when-no-member-has-a-range), up to this"
+                    + " one. Such holes then hold back no trim, and do not count against the cluster's health. A"
+                    + " learner that waits for them deletes its own log, and continues from a snapshot.");
     public static final Property<Integer> MEMORY_INSTANCES = declare(
             "paxos.learner.memory-instances", ADVANCED, new Whole(2, 1 << 24), "262144",
             "How many of the newest instances the learner keeps in memory. It must be a power of two. With"

@@ -1,29 +1,53 @@
 package io.synod.learner.setup;
 
+import io.synod.protocol.InstanceRanges;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The part of a learner's store that was durable but turned out to be unreadable. Damage is found only when a record is
- * read, so the records between the first and the last damaged instance may be damaged too.
+ * The instances that a learner's store keeps and cannot read.
  *
- * @param first the lowest instance whose record, or snapshot, cannot be read
- * @param last the highest such instance
+ * @param holes at least one instance
  * @param what the first error that was found, with the file and the offset if the storage engine names them
  */
-public record StoreDamage(long first, long last, String what) {
+public record StoreDamage(InstanceRanges holes, String what) {
 
     public StoreDamage {
-        if (first < 1 || last < first) {
-            throw new IllegalArgumentException("damage at instances " + first + " to " + last);
+        if (holes.isEmpty()) {
+            throw new IllegalArgumentException("damage at no instance");
         }
     }
 
-    /** Returns this damage extended to include another instance. */
-    public StoreDamage with(long instance) {
-        return new StoreDamage(Math.min(first, instance), Math.max(last, instance), what);
+    /** Describes one hole. */
+    public StoreDamage(long first, long last, String what) {
+        this(InstanceRanges.of(first, last), what);
+    }
+
+    /** Returns the holes of a store that may have no damage. */
+    public static InstanceRanges holesOf(@Nullable StoreDamage damage) {
+        return damage == null ? InstanceRanges.NONE : damage.holes;
+    }
+
+    public long first() {
+        return holes.first();
+    }
+
+    public long last() {
+        return holes.last();
+    }
+
+    /** Returns this damage with further holes. */
+    public StoreDamage with(InstanceRanges more) {
+        return new StoreDamage(holes.union(more), what);
+    }
+
+    /** Returns this damage without some instances; null if no hole is left. */
+    public @Nullable StoreDamage without(InstanceRanges gone) {
+        InstanceRanges left = holes.minus(gone);
+        return left.isEmpty() ? null : new StoreDamage(left, what);
     }
 
     /** Describes the damage in one sentence. */
     public String text() {
-        return "what is stored of instance" + (first == last ? " " + first : "s " + first + " to " + last)
-                + " is damaged: " + what;
+        return "what is stored of " + holes.inWords() + " is damaged: " + what;
     }
 }

@@ -46,6 +46,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,7 +70,7 @@ class BackupsTests {
         public void cut(long newFirst) {}
 
         @Override
-        public boolean damaged(StoreDamage damage) {
+        public boolean damaged(@Nullable StoreDamage damage) {
             return true;
         }
 

@@ -55,10 +55,16 @@ final class PeerApi {
             call("GET", "/peer/retention", "readRetention", "The limits that a new learner may take").sealed()
                     .handledBy(served -> request -> server(served).retention(request.exchange())),
             call("GET", "/peer/stored", "readStored", "The instance up to which the log is on the disk").sealed()
-                    .handledBy(served -> request -> server(served).stored(request.exchange())),
+                    .handledBy(served -> request -> server(served).stored(served.learner().held().holding(), request.exchange())),
             call("GET", "/peer/holding", "readHolding", "What this learner holds, and by which limits").sealed()
                     .handledBy(
                             served -> request -> server(served).holding(served.learner().held(), request.exchange())),
+            call("GET", "/peer/records", "transferRecords", "The end of a range, as it is stored").sealed()
+                    .parameter(number(QUERY, "first", "The first instance of the range").required())
+                    .parameter(number(QUERY, "last", "The last instance of the range").required())
+                    .parameter(number(QUERY, "bytes", "At how many bytes the answer ends").required())
+                    .handledBy(served -> request -> server(served).records(request.number("first"),
+                            request.number("last"), request.number("bytes"), request.exchange())),
             call("GET", "/peer/erasures", "transferErasures", "A part of the record of erasures").sealed()
                     .parameter(number(QUERY, "after", "The instance before the part").required())
                     .parameter(number(QUERY, "through", "The last instance of the part").required())

@@ -14,9 +14,9 @@ import io.synod.node.learner.index.StreamCopies;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.UnfinishedErasures;
+import io.synod.node.learner.repair.ErasureWalk;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.protocol.entry.LogEntry;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
@@ -49,8 +49,7 @@ final class Eraser implements AutoCloseable {
     /** The loop copies this many bytes into its window in about a millisecond. */
     private static final long GROUP_BYTES = 4 << 20;
 
-    /** The last delivered instance, and the values that wait for their turn there. */
-    private record Horizon(long instance, List<LogEntry.Values> buffered) {}
+    
 
     private final Learner learner;
     private final Loop loop;
@@ -62,6 +61,8 @@ final class Eraser implements AutoCloseable {
     private final Backups backups;
     private final KeptErasures record;
     private final Scheduler scheduler;
+    private final LearnerRepairs repairs;
+    private final ErasureWalk walk;
 
     private @Nullable ScheduledThread thread;
     private boolean isRunning;
@@ -77,19 +78,20 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(Learner learner, Loop loop, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
-            StreamIndex index, Backups backups, KeptErasures record, Scheduler scheduler) {
-        this.scheduler = scheduler;
-        this.learner = learner;
-        this.loop = loop;
-        this.log = log;
+    Eraser(LearnerRepairs repairs, LearnerStore store, Checkpoints checkpoints, Backups backups) {
+        this.repairs = repairs;
+        this.walk = repairs.walk();
+        this.scheduler = walk.scheduler();
+        this.learner = walk.learner();
+        this.loop = walk.loop();
+        this.log = walk.log();
         this.unfinished = log.erasures();
         this.store = store;
         this.checkpoints = checkpoints;
-        this.index = index;
+        this.index = walk.index();
         this.backups = backups;
-        this.record = record;
-        learner.erased(log.erasedThrough());
+        this.record = walk.record();
+        learner.erased(Math.min(log.erasedThrough(), repairs.erasedInRemnants()));
     }
 
     /** Goes on with the erasures that an earlier process has left, and with all later ones. */
@@ -100,7 +102,7 @@ final class Eraser implements AutoCloseable {
     }
 
     private synchronized void wake() {
-        if (isRunning && thread == null && hasWork()) {
+        if (isRunning && thread == null && (hasWork() || repairs.erasedInRemnants() < log.erasedThrough())) {
             thread = scheduler.start("paxos-eraser", this::run);
         }
     }
@@ -140,13 +142,14 @@ final class Eraser implements AutoCloseable {
     private boolean step() throws InterruptedException {
         try {
             if (hasWork()) {
-                pass();
+                lastErased = Math.max(lastErased, repairs.turn().take(this::pass));
             }
-            // The copy for a running backup keeps the files from before the erasure.
-            long through = Math.min(log.erasedThrough(), backups.dropCopiesFromBefore(lastErased));
+            // Remnants, and the copy for a running backup, keep the files from before the erasure.
+            long inRemnants = repairs.erasedInRemnants();
+            long through = Math.min(Math.min(log.erasedThrough(), inRemnants), backups.dropCopiesFromBefore(lastErased));
             onLoop(() -> learner.erased(through));
             isFailureTold = false;
-            return through >= lastErased;
+            return through >= lastErased && inRemnants == Long.MAX_VALUE;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             if (!isFailureTold && isRunning()) {
                 logger.error("An erasure is not finished here. No reader gets its values, and the learner tries"
@@ -157,11 +160,11 @@ final class Eraser implements AutoCloseable {
         }
     }
 
-    private void pass() throws IOException, InterruptedException {
-        Horizon horizon = loop.call((now, effects) -> new Horizon(learner.logState().position(),
-                learner.logState().bufferedValues()), LOOP_NANOS_MAX);
+    /** Returns the instance of the last erasure that the pass has finished. */
+    private long pass() throws IOException, InterruptedException {
+        ErasureWalk.Horizon horizon = walk.horizon();
         long last = horizon.instance();
-        while (Math.min(store.stored(), log.last()) < last) {
+        while (store.stored() < last) {
             if (store.failure() != null) {
                 throw new IOException("the store has failed: " + store.failure());
             }
@@ -169,18 +172,18 @@ final class Eraser implements AutoCloseable {
         }
         Erasures erasures = unfinished.upTo(last);
         ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());
-        long rewritten = rewriteInstances(pass, index.copiesOf(erasures.streams(), last));
+        long rewritten = rewriteInstances(pass, erasures, index.copiesOf(erasures.streams(), last));
         rewriteSnapshots(pass, last);
         checkpoints.eraseBuffered();
         store.purge(last);
         record.save();
-        lastErased = Math.max(lastErased, unfinished.lastUpTo(last));
+        long finished = unfinished.lastUpTo(last);
         onLoop(() -> unfinished.finish(last));
-        logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", lastErased,
-                rewritten);
+        logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished, rewritten);
+        return finished;
     }
 
-    private long rewriteInstances(ErasurePass pass, StreamCopies copies) throws IOException, InterruptedException {
+    private long rewriteInstances(ErasurePass pass, Erasures erasures, StreamCopies copies) throws IOException, InterruptedException {
         List<Delivered> group = new ArrayList<>();
         long bytes = 0;
         long count = 0;
@@ -191,10 +194,7 @@ final class Eraser implements AutoCloseable {
             }
             progress.report("An erasure has rewritten {} instances, and has come to instance {} on its way back to {}",
                     count, instance, log.first());
-            Delivered stored = log.unmasked(instance);
-            if (stored == null && instance >= log.first()) {
-                throw new IOException("instance " + instance + " cannot be read, since the store is closed");
-            }
+            Delivered stored = walk.read(instance, erasures);
             Delivered erased = stored == null ? null : pass.visit(stored);
             if (erased != null) {
                 group.add(erased);

@@ -53,7 +53,7 @@ public record HoldingSurvey(NodeCore core, ServiceCalls http, @Nullable LearnerP
         for (URI address : addresses) {
             var unused = calls.scheduler().start("synod-question", () -> {
                 try {
-                    HeldLog held = calls.heldAt(address, log);
+                    HeldLog held = calls.at(address).held(log);
                     holdings.put(next.layout().learner(held.learner()), held.holding());
                 } catch (IOException e) {
                     logger.info("{} does not say what it holds of the log: {}", address, e.toString());

@@ -5,6 +5,7 @@ import io.synod.learner.exchange.CheckpointExchange;
 import io.synod.learner.state.LogRetention;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
+import io.synod.repair.Scrub;
 import io.synod.retention.LearnerRetention;
 import io.synod.retention.ObjectKeeping;
 import io.synod.retention.RetentionNote;
@@ -18,6 +19,11 @@ public interface LearnerMachines {
 
     default CheckpointExchange checkpointExchange() {
         return new CheckpointExchange();
+    }
+
+    /** A simulated run is too short for the usual pace. */
+    default Scrub.Pace scrubPace() {
+        return Scrub.Pace.USUAL;
     }
 
     default ObjectKeeping objectKeeping() {

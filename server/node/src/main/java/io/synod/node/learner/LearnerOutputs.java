@@ -26,7 +26,7 @@ import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.call.TrimRequests;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
-import io.synod.node.learner.peer.CheckpointFetcher;
+import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.role.Output;
@@ -54,7 +54,7 @@ final class LearnerOutputs implements OutputSink {
     private final ReadIndexes reads;
     private final Relays relays;
     private final CatchUpClient catchUp;
-    private final @Nullable CheckpointFetcher fetcher;
+    private final @Nullable MissingCheckpoints fetcher;
 
     private final RetentionCalls retention;
 
@@ -63,7 +63,7 @@ final class LearnerOutputs implements OutputSink {
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
             ErasureCalls erasures, KeptErasures record, RetentionCalls retention,
-            ReadIndexes reads, Relays relays, CatchUpClient catchUp, @Nullable CheckpointFetcher fetcher, Logger log) {
+            ReadIndexes reads, Relays relays, CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher, Logger log) {
         this.log = log;
         this.learner = learner;
         this.delivered = delivered;
@@ -113,7 +113,7 @@ final class LearnerOutputs implements OutputSink {
                 }
                 log.info(
                         "Continues after instance {} from the snapshot of a peer; "
-                                + "this learner does not have the values before that",
+                                + "this learner takes earlier values later, as far as it is meant to keep them",
                         restored.snapshot().instance());
             }
             case SessionOpened opened -> log.debug("Session {} is open, window {}", opened.session(), opened.window());

@@ -30,16 +30,22 @@ import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
-import io.synod.node.learner.peer.CheckpointFetcher;
 import io.synod.node.learner.peer.DurablePeers;
-import io.synod.node.learner.peer.ErasureFetcher;
-import io.synod.node.learner.peer.FailureFetcher;
 import io.synod.node.learner.peer.HeldLog;
+import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
 import io.synod.node.learner.peer.PeerSeals;
 import io.synod.node.learner.peer.PeerServer;
-import io.synod.node.learner.peer.RetentionFetcher;
+import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.MissingCheckpoints;
+import io.synod.node.learner.repair.MissingErasures;
+import io.synod.node.learner.repair.MissingFailures;
+import io.synod.node.learner.repair.MissingLimits;
+import io.synod.node.learner.repair.MissingOrigins;
+import io.synod.node.learner.repair.PeerHoldings;
+import io.synod.node.learner.repair.Repairer;
+import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
@@ -51,6 +57,8 @@ import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.membership.Member;
+import io.synod.repair.RepairSchedule.Subject;
 import io.synod.retention.Holding;
 import io.synod.retention.LearnerRetention;
 import io.synod.retention.Retention;
@@ -63,6 +71,7 @@ import io.synod.storage.CommitTimes;
 import io.synod.storage.DiskWatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -77,9 +86,10 @@ public final class LearnerPart implements RolePart {
     private final Recovered learner;
     private final Checkpoints checkpoints;
     private final DeliveredLog log;
-    private final @Nullable CheckpointFetcher fetcher;
+    private final @Nullable MissingCheckpoints fetcher;
     private final @Nullable KeptRetention retention;
-    private final @Nullable RetentionFetcher retentionFetcher;
+    private final Repairer repairer;
+    private final LearnerRepairs repairs;
     private final RetentionCalls retentionCalls;
     private final ObjectKeeper objects;
     private final OriginKeeper origins;
@@ -88,14 +98,14 @@ public final class LearnerPart implements RolePart {
     private final StreamIndex index;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
-    private final FailureFetcher failureFetcher;
+    
     private final FailureMessages failureMessages;
     private final LogSummaries summaries;
     private final Trims trims;
     private final ErasureCalls erasures;
     private final Backups backups;
     private final KeptErasures erasureRecord;
-    private final ErasureFetcher erasureFetcher;
+    
     private final InheritedErasures inherited;
     private final Eraser eraser;
     private final PeerServer peerServer;
@@ -125,9 +135,10 @@ public final class LearnerPart implements RolePart {
         PeerCalls peers = new PeerCalls(host.peers(), host.calls(),
                 new PeerSeals(host.keys(), configuration.clusterId(), platform.random()),
                 new PeerMembership(host.memberships(), host.levels()), scheduler);
+        this.repairer = new Repairer(host.isAlone() ? () -> PeerAddresses.NONE : host.peers(), scheduler);
         this.fetcher = checkpoints.store() == null || host.isAlone() ? null
-                : new CheckpointFetcher(platform.machines().checkpointExchange(), log, checkpoints.store(), peers,
-                        task -> loop.execute((now, effects) -> task.run()), role::checkpointsSettled);
+                : new MissingCheckpoints(platform.machines().checkpointExchange(), log, checkpoints.store(), peers,
+                        repairer, task -> loop.execute((now, effects) -> task.run()), role::checkpointsSettled);
         if (fetcher != null) {
             role.checkpointsSettled(0);
         }
@@ -139,10 +150,14 @@ public final class LearnerPart implements RolePart {
                 configuration.isDurable() ? configuration.directory().resolve(StreamIndex.DIRECTORY) : null,
                 platform.indexEngine(), scheduler);
         log.selectBy(index::select);
-        this.origins = new OriginKeeper(log, configuration, index, peers);
+        this.origins = new OriginKeeper(log, configuration, scheduler);
+        this.erasureRecord = new KeptErasures(configuration.isDurable() ? configuration.directory() : null,
+                log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
+        log.erasures().recover(role.logState().lastErasure());
+        this.repairs = openRepairs(host, peers);
         // The objects are asked last, because checkpoints may come while the origins are stored.
         store.attach(new LearnerStoreReports(role, loop, checkpoints,
-                wanted -> objects.allowCut(origins.allowCut(wanted)), platform.random()));
+                wanted -> objects.allowCut(origins.allowCut(wanted)), repairs, platform.random()));
         Retention memory =
                 new Retention(configuration.memory().instances(), configuration.memory().bytes(), Long.MAX_VALUE);
         KeptRetention onDisk = keepRetention();
@@ -150,15 +165,21 @@ public final class LearnerPart implements RolePart {
         Supplier<Retention> kept = onDisk == null ? () -> memory : () -> onDisk.view().limits();
         BooleanSupplier isUpgraded = () -> host.memberships().get().newest().level() >= Levels.RETENTION;
         BooleanSupplier isAdded = () -> host.memberships().get().number() > 1 || configuration.continuation() != null;
-        this.retentionFetcher = onDisk == null ? null : new RetentionFetcher(onDisk, log, peers, isUpgraded, isAdded);
+        this.catchUp = new CatchUpClient(role, loop, peers, onDisk == null ? null
+                : new SkipGuard(new StoreKeeper(onDisk, store.stored() == 0, configuration.skipThrough())));
+        if (onDisk != null) {
+            repairer.add(new MissingLimits(onDisk, log, peers, isUpgraded, isAdded));
+            repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints.store()), peers, catchUp);
+        }
         this.retentionCalls = new RetentionCalls(onDisk, loop, log, scheduler, isUpgraded, isAdded,
                 () -> host.memberships().get().newest().layout().learners() > 1);
         this.consumers = new Consumers(role, loop, log, index, kept, scheduler);
         log.fenceBy(consumers::requireEpoch);
         this.consumerCalls = new ConsumerCalls(consumers,
                 new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);
-        this.failureFetcher = new FailureFetcher(log, peers);
-        this.failureMessages = new FailureMessages(log, failureFetcher::fetch);
+        MissingFailures failures = new MissingFailures(log, peers, repairer);
+        repairer.add(failures);
+        this.failureMessages = new FailureMessages(log, failures::fetch);
         this.summaries = new LogSummaries(consumers, failureMessages, log, store, index, kept, onDisk);
         TrimRequests trimRequests = new TrimRequests(role, scheduler);
         this.trims = new Trims(loop, trimRequests, configuration.id(),
@@ -167,18 +188,12 @@ public final class LearnerPart implements RolePart {
                 configuration.reliesOnOtherDisks() ? new DurablePeers(peers) : null, scheduler);
         this.backups = new Backups(configuration.cluster(), configuration.id(), configuration.directory(), log, store,
                 checkpoints, scheduler);
-        this.erasureRecord = new KeptErasures(configuration.isDurable() ? configuration.directory() : null,
-                log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
-        log.erasures().recover(role.logState().lastErasure());
-        this.erasureFetcher = new ErasureFetcher(erasureRecord, log, store, host.isAlone() ? null : peers, scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
-        this.eraser = new Eraser(role, loop, log, store, checkpoints, index, backups, erasureRecord, scheduler);
+        this.eraser = new Eraser(repairs, store, checkpoints, backups);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, peers.seals(), peers.membership(),
                 () -> retentionToPassOn(host));
-        this.catchUp = new CatchUpClient(role, loop, peers,
-                onDisk == null ? null : new SkipGuard(new StoreKeeper(onDisk, configuration.skipThrough())));
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
@@ -201,6 +216,21 @@ public final class LearnerPart implements RolePart {
             throw new StoreUnusableException("the store in " + storage.store().state().directory()
                     + " is damaged, and what is left of it is not used: " + e.getMessage(), e);
         }
+    }
+
+    private LearnerRepairs openRepairs(LearnerHost host, PeerCalls peers) {
+        role().giveUpHoles(givenUpThrough());
+        repairer.add(new MissingOrigins(log, index, peers, origins::save));
+        repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
+        PeerHoldings holdings =
+                new PeerHoldings(this::held, log, peers, () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
+        return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
+                store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
+                scheduler()));
+    }
+
+    private long givenUpThrough() {
+        return learner.storage().configuration().skipThrough().getAsLong();
     }
 
     private @Nullable KeptRetention keepRetention() {
@@ -391,7 +421,12 @@ public final class LearnerPart implements RolePart {
     /** Returns what this learner holds of the log. */
     public HeldLog held() {
         return new HeldLog(role().id(), log.logId(),
-                retention == null ? Holding.inMemory(log.first(), log.last()) : retention.holding());
+                retention == null ? Holding.inMemory(log.first(), log.last()) : retention.holding(catchUp.behindThrough(), givenUpThrough()));
+    }
+
+    /** Checks and heals the stored log. */
+    public LearnerRepairs repairs() {
+        return repairs;
     }
 
     /** Serves the learners that catch up from this one. */
@@ -413,34 +448,31 @@ public final class LearnerPart implements RolePart {
     public void start() {
         diskWatch.start();
         index.resume();
-        origins.start();
+        origins.start(() -> repairer.hurry(Subject.ORIGINS));
         eraser.start();
-        erasureFetcher.start();
+        erasureRecord.whenGap(() -> repairer.hurry(Subject.ERASURES));
         inherited.start();
         catchUp.start();
-        if (fetcher != null) {
-            fetcher.start();
-        }
-        if (retention != null && retentionFetcher != null) {
+        if (retention != null) {
             retention.start();
-            retentionFetcher.start();
         }
+        repairer.start();
     }
 
     @Override
     public void stop() {
         readIndexes.end("the node is about to end");
         catchUp.stop();
+        repairs.stop();
         if (fetcher != null) {
             fetcher.stop();
         }
-        if (retention != null && retentionFetcher != null) {
-            retentionFetcher.stop();
+        if (retention != null ) {
             retention.stop();
         }
-        failureFetcher.stop();
+        
         inherited.stop();
-        erasureFetcher.stop();
+        
         eraser.close();
         checkpointCalls.close();
         objects.close();

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Passes the store's reports to the learner through the loop's mailbox. */
 final class LearnerStoreReports implements StoreReports {
@@ -22,6 +23,7 @@ final class LearnerStoreReports implements StoreReports {
     private final Loop loop;
     private final Checkpoints checkpoints;
     private final LongUnaryOperator allowCut;
+    private final LearnerRepairs repairs;
     private final RandomGenerator random;
     private final Map<String, Checkpoint> passed = new HashMap<>();
 
@@ -30,7 +32,8 @@ final class LearnerStoreReports implements StoreReports {
      * @param random draws the new storage id under which a learner reports after damage; any thread may use it
      */
     LearnerStoreReports(Learner learner, Loop loop, Checkpoints checkpoints, LongUnaryOperator allowCut,
-            RandomGenerator random) {
+            LearnerRepairs repairs, RandomGenerator random) {
+        this.repairs = repairs;
         this.allowCut = allowCut;
         this.learner = learner;
         this.loop = loop;
@@ -68,7 +71,8 @@ final class LearnerStoreReports implements StoreReports {
     }
 
     @Override
-    public boolean damaged(StoreDamage damage) {
+    public boolean damaged(@Nullable StoreDamage damage) {
+        repairs.onDamage(damage);
         long drawn = random.nextLong();
         return loop.execute((now, effects) -> learner.storeDamaged(damage, drawn));
     }

@@ -8,7 +8,7 @@ import io.synod.node.learner.call.PositionStates;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.peer.CheckpointFetcher;
+import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.retention.KeepingEffect;
 import io.synod.retention.ObjectBase;
@@ -33,7 +33,7 @@ final class ObjectKeeper implements AutoCloseable {
     private final DeliveredLog log;
     private final LearnerStore store;
     private final Checkpoints checkpoints;
-    private final @Nullable CheckpointFetcher fetcher;
+    private final @Nullable MissingCheckpoints fetcher;
     private final long bytesMax;
     private final Scheduler scheduler;
     private @Nullable ScheduledThread thread;
@@ -44,7 +44,7 @@ final class ObjectKeeper implements AutoCloseable {
      * @param bytesMax how many bytes of values are gathered before they go to the checkpoints
      */
     ObjectKeeper(ObjectKeeping keeping, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
-            @Nullable CheckpointFetcher fetcher, long bytesMax, Scheduler scheduler) {
+            @Nullable MissingCheckpoints fetcher, long bytesMax, Scheduler scheduler) {
         this.keeping = keeping;
         this.bytesMax = bytesMax;
         this.scheduler = scheduler;

@@ -2,10 +2,8 @@ package io.synod.node.learner;
 
 import io.synod.learner.output.Delivered;
 import io.synod.logging.Logger;
-import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.StreamOrigins;
-import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.OriginsFile;
 import io.synod.node.problem.ProblemException;
@@ -35,7 +33,7 @@ final class OriginKeeper implements AutoCloseable {
     private final StreamOrigins origins;
     /** Is null for a learner in memory, whose origins note each instance at its delivery. */
     private final @Nullable OriginsFile file;
-    private final OriginRepair repair;
+    
     private final Scheduler scheduler;
 
     /** The last instance that retention wants to drop. */
@@ -51,12 +49,11 @@ final class OriginKeeper implements AutoCloseable {
     private boolean failureTold;
 
     /** Loads the origins of a log that has delivered nothing in this process. */
-    OriginKeeper(DeliveredLog log, LearnerServiceSettings configuration, StreamIndex index, PeerCalls peers) {
+    OriginKeeper(DeliveredLog log, LearnerServiceSettings configuration, Scheduler scheduler) {
         this.log = log;
         this.origins = log.origins();
         this.file = configuration.isDurable() ? new OriginsFile(configuration.directory()) : null;
-        this.scheduler = peers.scheduler();
-        this.repair = new OriginRepair(log, index, peers, this::save);
+        this.scheduler = scheduler;
         if (file != null) {
             load(file, configuration.continuation());
         }
@@ -64,10 +61,9 @@ final class OriginKeeper implements AutoCloseable {
         origins.skip(log.first() - 1);
     }
 
-    /** Begins to close gaps, and to serve the learners that have one. */
-    void start() {
-        origins.listen(repair::start, this::extendTo);
-        repair.start();
+    /** Begins to serve the learners that have a gap, and to report this learner's own gap when it begins or grows. */
+    void start(Runnable onGap) {
+        origins.listen(onGap, this::extendTo);
     }
 
     private void load(OriginsFile from, @Nullable Continuation former) {
@@ -107,7 +103,7 @@ final class OriginKeeper implements AutoCloseable {
     }
 
     /** Has the origins stored soon. */
-    private synchronized void save() {
+    synchronized void save() {
         OriginsFile target = file;
         hasWork = true;
         if (target != null && !isRunning && !closed) {
@@ -180,7 +176,7 @@ final class OriginKeeper implements AutoCloseable {
             closed = true;
             running = thread;
         }
-        repair.close();
+        
         if (running != null) {
             running.awaitEnd();
         }

@@ -7,7 +7,7 @@ import io.synod.retention.Retention;
 import java.util.function.LongSupplier;
 
 /** Answers the questions of a {@link SkipGuard} from a learner's store and configuration. Thread-safe. */
-record StoreKeeper(KeptRetention retention, LongSupplier givenUp) implements SkipGuard.Keeper {
+record StoreKeeper(KeptRetention retention, boolean isNew, LongSupplier givenUp) implements SkipGuard.Keeper {
 
     @Override
     public long firstStored() {

@@ -12,11 +12,12 @@ import io.synod.answer.ProblemType;
 import io.synod.erasure.ErasureRecord;
 import io.synod.erasure.Erasures;
 import io.synod.node.learner.checkpoint.Checkpoints;
-import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
-import io.synod.node.learner.peer.ErasureFetcher;
+import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.repair.MissingErasures;
+import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.problem.ProblemException;
@@ -50,10 +51,9 @@ class UnavailableStoreTests {
         LearnerServiceSettings settings = mock(LearnerServiceSettings.class);
         when(settings.isDurable()).thenReturn(true);
         when(settings.directory()).thenReturn(directory);
-        PeerCalls peers = mock(PeerCalls.class);
-        when(peers.scheduler()).thenReturn(Scheduler.SYSTEM);
+        
 
-        try (OriginKeeper keeper = new OriginKeeper(log, settings, mock(StreamIndex.class), peers)) {
+        try (OriginKeeper keeper = new OriginKeeper(log, settings, Scheduler.SYSTEM)) {
             await().atMost(WAIT).until(() -> keeper.allowCut(1) == 1);
         }
 
@@ -64,13 +64,13 @@ class UnavailableStoreTests {
     void theRecordOfErasuresIsStillFilled() {
         KeptErasures record = mock(KeptErasures.class);
         when(record.gaps()).thenReturn(List.of(new ErasureRecord.Gap(0, 1)));
-        ErasureFetcher fetcher = new ErasureFetcher(record, logWhoseFirstReadFails(), store, null, Scheduler.SYSTEM);
-
-        fetcher.start();
+        Repairer repairer = new Repairer(() -> PeerAddresses.NONE, Scheduler.SYSTEM);
+        repairer.add(new MissingErasures(record, logWhoseFirstReadFails(), store, mock(PeerCalls.class)));
+        repairer.start();
         try {
             await().atMost(WAIT).untilAsserted(() -> verify(record, atLeastOnce()).add(any()));
         } finally {
-            fetcher.stop();
+            repairer.stop();
         }
     }
 }

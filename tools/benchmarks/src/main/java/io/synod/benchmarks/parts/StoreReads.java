@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Fills a learner's store with JSON events, and reads streams from it, in one process and without a network. */
 public final class StoreReads implements StoreReports, AutoCloseable {
@@ -184,7 +185,7 @@ public final class StoreReads implements StoreReports, AutoCloseable {
     public void cut(long first) {}
 
     @Override
-    public boolean damaged(StoreDamage damage) {
+    public boolean damaged(@Nullable StoreDamage damage) {
         return true;
     }
 

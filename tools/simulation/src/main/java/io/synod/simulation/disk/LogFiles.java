@@ -28,6 +28,8 @@ public final class LogFiles {
     long commit;
     LogId logId = LogId.UNKNOWN;
     long first = 1;
+    /** The last instance whose record a mending has dropped. */
+    long lastDropped;
 
     LogFiles copy() {
         LogFiles copy = new LogFiles();
@@ -40,6 +42,7 @@ public final class LogFiles {
         copy.commit = commit;
         copy.logId = logId;
         copy.first = first;
+        copy.lastDropped = lastDropped;
         return copy;
     }
 
@@ -68,7 +71,7 @@ public final class LogFiles {
 
     /** The last instance that is durable. */
     public long last() {
-        return instances.isEmpty() ? first - 1 : instances.lastKey();
+        return Math.max(Math.max(first - 1, lastDropped), instances.isEmpty() ? 0 : instances.lastKey());
     }
 
     /** The earliest instance after which another log can continue from these files. */

@@ -6,6 +6,8 @@ import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.storage.LogChange;
 import io.synod.node.learner.storage.LogTable;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.InstanceRanges.Range;
 import io.synod.retention.Retention.Mark;
 import io.synod.simulation.disk.LogFiles.StoredRecord;
 import io.synod.simulation.process.SimulatedScheduler;
@@ -18,11 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 
 /** A learner's table. Writes take time, and a crash leaves the whole of the commit in progress or nothing of it. */
 final class SimulatedLogTable implements LogTable {
 
     private static final byte[] NONE = {};
+    private static final int FILE_INSTANCES = 256;
+    private static final String FLIPPED = "a bit has flipped";
     private static final long REWRITE_NANOS_MIN = 100_000;
     private static final long REWRITE_NANOS_MAX = 300_000_000;
     /** Some purges end only after those of the acceptors, which begin seconds after an erasure. */
@@ -39,6 +45,7 @@ final class SimulatedLogTable implements LogTable {
     /** Where the log begins after a skip in the commit that is under way. A cut in that commit drops only the rest. */
     private long firstAfterSkip;
     private boolean isErasingStopped;
+    private BiConsumer<InstanceRanges, String> onUnreadable = (_, _) -> {};
 
     SimulatedLogTable(LearnerDisk disk, LogFiles files, SimulatedScheduler scheduler, SeededRandom random,
             TableObserver observer) {
@@ -110,7 +117,12 @@ final class SimulatedLogTable implements LogTable {
                 observer.cutting(Math.max(files.first, firstAfterSkip), through + 1);
                 yield () -> cut(through);
             }
+            case LogChange.Prepended(long first, long _, Mark mark) -> () -> {
+                files.first = first;
+                files.marks.put(first - 1, mark);
+            };
             case LogChange.Truncated(long last) -> () -> {
+                files.lastDropped = Math.min(files.lastDropped, last);
                 files.dropInstances(files.instances.tailMap(last, false));
                 files.dropSnapshots(files.snapshots.tailMap(last, false));
                 files.marks.tailMap(last, false).clear();
@@ -147,7 +159,7 @@ final class SimulatedLogTable implements LogTable {
     @Override
     public byte[] read(long instance) throws IOException {
         if (files.damaged.contains(instance)) {
-            throw new IOException("a bit has flipped");
+            throw new IOException(FLIPPED);
         }
         return files.instances.getOrDefault(instance, NONE);
     }
@@ -169,6 +181,44 @@ final class SimulatedLogTable implements LogTable {
     @Override
     public void copyTo(Path directory) throws IOException {
         disk.create(directory, files.copy());
+    }
+
+    @Override
+    public Checked check(long instance) {
+        long first = instance - (instance - 1) % FILE_INSTANCES;
+        Range covered = new Range(first, Math.max(instance, Math.min(files.last(), first + FILE_INSTANCES - 1)));
+        InstanceRanges unreadable = new InstanceRanges(LongStream.rangeClosed(Math.max(first, files.first), covered.last())
+                .filter(at -> files.damaged.contains(at) || !files.instances.containsKey(at))
+                .mapToObj(at -> new Range(at, at)).toList());
+        return new Checked(covered, files.instances.subMap(first, covered.last() + 1).values().stream()
+                .mapToLong(record -> record.length).sum(), unreadable, unreadable.isEmpty() ? "" : FLIPPED);
+    }
+
+    @Override
+    public long mendOtherFiles() {
+        return files.snapshots.values().stream().mapToLong(record -> record.length).sum();
+    }
+
+    @Override
+    public void mend(Range instances) {
+        for (long instance : files.damaged.stream().filter(instances::contains).toList()) {
+            onUnreadable.accept(InstanceRanges.of(instance, instance), FLIPPED);
+            files.instances.remove(instance);
+            files.damaged.remove(instance);
+            files.lastDropped = Math.max(files.lastDropped, instance);
+        }
+    }
+
+    @Override
+    public void fill(List<Delivered> instances) throws IOException, InterruptedException {
+        mend(new Range(instances.getFirst().instance(), instances.getLast().instance()));
+        work(random.logBetween(REWRITE_NANOS_MIN, REWRITE_NANOS_MAX));
+        instances.forEach(one -> put(new StoredRecord(false, one.instance(), LogRecords.record(one))));
+    }
+
+    @Override
+    public void whenUnreadable(BiConsumer<InstanceRanges, String> listener) {
+        onUnreadable = listener;
     }
 
     /** Frees nothing, as when each file still has a record that is kept. */
@@ -198,6 +248,7 @@ final class SimulatedLogTable implements LogTable {
 
     @Override
     public long purge() throws IOException, InterruptedException {
+        files.dropInstances(files.instances.headMap(files.first, false));
         int before = files.dead.size();
         work(random.chance(SLOW_PURGES) ? random.between(0, SLOW_PURGE_NANOS_MAX)
                 : random.logBetween(REWRITE_NANOS_MIN, REWRITE_NANOS_MAX));

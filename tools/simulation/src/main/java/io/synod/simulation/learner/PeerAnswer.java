@@ -53,7 +53,8 @@ final class PeerAnswer implements PeerExchange {
                 case "/peer/checkpoints" -> server.checkpoints(query.containsKey("times"), this);
                 case "/peer/checkpoint" -> server.checkpoint(number("instance"), query.getOrDefault("name", ""), this);
                 case "/peer/retention" -> server.retention(this);
-                case "/peer/stored" -> server.stored(this);
+                case "/peer/stored" -> server.stored(learner.held().holding(), this);
+                case "/peer/records" -> server.records(number("first"), number("last"), number("bytes"), this);
                 case "/peer/holding" -> server.holding(learner.held(), this);
                 case "/peer/erasures" ->
                         server.erasures(learner.erasureRecord(), number("after"), number("through"), this);

@@ -468,6 +468,20 @@ public final class CheckpointStore {
         }
     }
 
+    /** Reads a whole checkpoint, sets it aside if it is damaged, and returns how many bytes that has read. */
+    public long check(Checkpoint checkpoint) throws IOException {
+        Path file = file(checkpoint.name(), checkpoint.instance());
+        try {
+            CheckpointFiles.requireReadable(file);
+            return Files.size(file);
+        } catch (CheckpointFiles.DamagedException e) {
+            setAsideIfDamaged(checkpoint);
+        } catch (NoSuchFileException e) {
+            logger.debug("The checkpoint {} was deleted during a scrub", checkpoint);
+        }
+        return checkpoint.bytes();
+    }
+
     /** The file is read once more under the lock, because a sound replacement does not fit the former description. */
     private synchronized void setAsideIfDamaged(Checkpoint checkpoint) throws IOException {
         Path file = file(checkpoint.name(), checkpoint.instance());

@@ -167,6 +167,11 @@ final class IndexTable implements AutoCloseable {
         return segments.floor(instance) == null && !segments.isEmpty();
     }
 
+    /** Returns the first instance from one on whose segment was not dropped. */
+    long coveredFrom(long instance) {
+        return Math.max(instance, Objects.requireNonNullElse(segments.ceiling(0L), instance));
+    }
+
     /** Has the entries from an instance on go to a new segment. */
     void beginSegment(long instance) throws IOException {
         engine.put(key(SEGMENT, instance), NOTHING);

@@ -45,7 +45,7 @@ public final class StreamCopies {
     }
 
     /** Returns the streams of the copies in an instance's batch that the instance does not deliver from there. */
-    static Set<Bytes> undeliveredIn(Delivered delivered) {
+    public static Set<Bytes> undeliveredIn(Delivered delivered) {
         Bytes batch = delivered.batch();
         Set<Bytes> streams = new HashSet<>();
         int run = 0;

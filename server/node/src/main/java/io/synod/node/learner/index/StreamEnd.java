@@ -21,7 +21,7 @@ public record StreamEnd(Bytes name, long instance, int index, long millis) {
     static final int INDEX_UNKNOWN = -1;
 
     /** Returns the ends of all streams in one instance, by name. The names share the array of the batch. */
-    static Map<Bytes, StreamEnd> allIn(Delivered delivered) {
+    public static Map<Bytes, StreamEnd> allIn(Delivered delivered) {
         Map<Bytes, StreamEnd> ends = new HashMap<>();
         long millis = LogEntry.Timestamp.of(delivered.batch());
         for (ValueRun run : delivered.runs()) {

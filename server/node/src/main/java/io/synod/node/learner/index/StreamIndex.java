@@ -47,6 +47,7 @@ public final class StreamIndex implements AutoCloseable {
     private static final Duration LIST_POLL = Duration.ofMillis(2);
     private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long GROWING_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final int STEP_INSTANCES = 128;
     private static final long STEP_BYTES = 512 << 10;
 
@@ -74,6 +75,8 @@ public final class StreamIndex implements AutoCloseable {
     private volatile @Nullable RecentStreams recent;
     private volatile boolean closed;
     private volatile boolean isDamaged;
+    /** When the log last got earlier instances. */
+    private volatile long grownNanos;
     private long segmentStart;
     private IndexTable.Totals marked = new IndexTable.Totals(0, 0, 0);
 
@@ -84,6 +87,7 @@ public final class StreamIndex implements AutoCloseable {
         this.thread = scheduler.newThread("paxos-stream-index", this::run);
         this.log = log;
         this.directory = directory;
+        this.grownNanos = scheduler.nanoTime() - GROWING_NANOS;
         this.inMemory = new NameWindow(log);
     }
 
@@ -104,6 +108,15 @@ public final class StreamIndex implements AutoCloseable {
         if (directory != null && !closed && !started.getAndSet(true)) {
             thread.start();
         }
+    }
+
+    /** Says that the log is getting earlier instances. The index is made again only when that has ended. */
+    public void onGrowing() {
+        grownNanos = scheduler.nanoTime();
+    }
+
+    private boolean isGrowing() {
+        return scheduler.nanoTime() - grownNanos < GROWING_NANOS;
     }
 
     private void run() {
@@ -147,7 +160,7 @@ public final class StreamIndex implements AutoCloseable {
             }
             if (stored != null && present.isKnown()
                     && (!stored.log().equals(present) || stored.end().instance() < log.first()
-                            || opened.beginsAfter(log.first()))) {
+                            || opened.beginsAfter(log.first()) && !isGrowing())) {
                 // Another log may have other values in the same instances, and a gap would make the totals wrong. A
                 // store that was replaced may reach further back than the index.
                 isDamaged = true;
@@ -260,8 +273,9 @@ public final class StreamIndex implements AutoCloseable {
 
     /** Asks the table about an instance, if it covers that one. */
     private <T extends @Nullable Object> T ask(long instance, T otherwise, Question<T> question) {
+        // The log may have got back instances whose segments were dropped.
         return ask(indexed -> instance >= Math.max(indexed.first(), log.first()) && instance < indexed.end().instance(),
-                otherwise, question);
+                otherwise, (opened, indexed) -> opened.beginsAfter(instance) ? otherwise : question.ask(opened, indexed));
     }
 
     private <T extends @Nullable Object> T ask(Predicate<IndexTable.Progress> suffices, T otherwise,
@@ -320,7 +334,7 @@ public final class StreamIndex implements AutoCloseable {
             return new StreamCopies(streams, last, (stream, instance) -> ask(instance, instance,
                     (opened, indexed) -> instance < indexed.copiesFrom()
                             ? instance
-                            : Math.max(indexed.copiesFrom() - 1, opened.lastCopyUpTo(stream, instance))));
+                            : Math.max(opened.coveredFrom(indexed.copiesFrom()) - 1, opened.lastCopyUpTo(stream, instance))));
         }
         return new StreamCopies(List.of(Bytes.EMPTY), last, (any, instance) -> instance);
     }
@@ -333,7 +347,7 @@ public final class StreamIndex implements AutoCloseable {
         while (directory != null && !closed && log.first() <= last && scheduler.nanoTime() - endNanos < 0) {
             IndexTable.Progress indexed = progress;
             if (indexed != null && !isDamaged) {
-                if (indexed.copiesFrom() > log.first()) {
+                if (indexed.copiesFrom() > log.first() && !isGrowing()) {
                     // Making the index again reads the log once. Otherwise every erasure would read it.
                     isDamaged = true;
                 } else if (indexed.end().instance() > last) {
@@ -393,7 +407,7 @@ public final class StreamIndex implements AutoCloseable {
     /** Returns the last instance up to one that may have a value of a filter. */
     long lastUpTo(StreamFilter filter, long instance) {
         return ask(instance, instance,
-                (opened, indexed) -> Math.max(indexed.first() - 1, opened.lastUpTo(filter, instance)));
+                (opened, indexed) -> Math.max(opened.coveredFrom(indexed.first()) - 1, opened.lastUpTo(filter, instance)));
     }
 
     /**

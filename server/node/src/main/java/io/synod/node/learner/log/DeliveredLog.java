@@ -6,12 +6,14 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.ValueRun;
 import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
@@ -78,8 +80,8 @@ public final class DeliveredLog {
     private volatile LogId logId = LogId.UNKNOWN;
     private volatile RecordWindow window;
     private volatile long last;
-    /** No instance before this one is retained, even if the store still has it. */
-    private volatile long floor;
+    /** The instance of the last snapshot that was skipped to. Until the store has it, the store shows a former log. */
+    private volatile long skippedTo;
     private volatile @Nullable String stopped;
     private volatile @Nullable String noMember;
     private volatile @Nullable String paused;
@@ -178,7 +180,7 @@ public final class DeliveredLog {
      * Drops all streams, since an erased value may belong to several. A reader takes the cache before the mask, so a
      * reader with the former mask fills a cache that no later reader gets (rule E2).
      */
-    private void forgetCachedStreams() {
+    public void forgetCachedStreams() {
         streamCache = emptyCache();
     }
 
@@ -213,7 +215,7 @@ public final class DeliveredLog {
             // The dropped instances stay in the store's files, and may have values that the skipped log erases.
             beginErasure(snapshot.instance(), Bytes.EMPTY);
         }
-        floor = snapshot.instance() + 1;
+        skippedTo = snapshot.instance();
         store.restore(snapshot);
         beginAt(snapshot.instance() + 1);
         last = snapshot.instance();
@@ -317,12 +319,22 @@ public final class DeliveredLog {
 
     /** Returns the first retained instance, which is above {@link #last} while no instance is retained. */
     public long first() {
-        return Math.max(floor, Math.min(store.first(), window.first()));
+        return Math.max(floor(), Math.min(store.first(), window.first()));
     }
 
     /** Returns the first instance that the store keeps. Memory may have earlier ones, until it needs their room. */
     public long firstKept() {
-        return Math.max(floor, store.first());
+        return Math.max(floor(), store.first());
+    }
+
+    private long floor() {
+        long snapshot = skippedTo;
+        return store.stored() < snapshot ? snapshot + 1 : 0;
+    }
+
+    /** Returns the first instance that is in memory, whatever has happened to it on the disk. */
+    public long firstInMemory() {
+        return window.first();
     }
 
     /** The last instance that was delivered; 0 if none was. */
@@ -399,6 +411,11 @@ public final class DeliveredLog {
         }
     }
 
+    /** Returns the end of a range for a store that lacks it, as far as it can be read here. */
+    public LogPart part(InstanceRanges.Range range, long partBytesMax) {
+        return LogPart.read(range, partBytesMax, erasedThrough(), instance -> following(instance, true));
+    }
+
     /** Returns an instance that is retained, without the values that are being erased; null otherwise. */
     private @Nullable Delivered find(long instance) {
         Erasures mask = erasures.mask();
@@ -413,7 +430,7 @@ public final class DeliveredLog {
      * @throws ProblemException if the store cannot open a file for now
      */
     public @Nullable Delivered unmasked(long instance) {
-        if (instance > last || instance < floor) {
+        if (instance > last || instance < floor()) {
             return null;
         }
         RecordWindow newest = window;

@@ -24,7 +24,7 @@ public final class UnfinishedErasures {
 
     private final Function<Map<Bytes, LogPosition>, Erasures> newErasures;
 
-    /** The erasures of former logs that this log has not delivered yet (rule E11), by their streams. */
+    /** The erasures that are hidden before they are delivered (rules E11 and E12), by their streams. */
     private final Map<Bytes, LogEntry.Erasure> inherited = new HashMap<>();
 
     private volatile Erasures mask;
@@ -43,9 +43,10 @@ public final class UnfinishedErasures {
         listener = action;
     }
 
-    /** Hides the values of a former log's erasures until this log has repeated those. The loop must not run yet. */
+    /** Hides the values of erasures that this learner has yet to deliver, such as those of a former log. */
     public void hide(List<LogEntry.Erasure> erasures) {
-        erasures.forEach(erasure -> inherited.put(erasure.stream(), erasure));
+        erasures.forEach(erasure -> inherited.merge(erasure.stream(), erasure,
+                (one, other) -> one.before().isBefore(other.before()) ? other : one));
         erasures.forEach(mask::add);
     }
 

@@ -47,6 +47,7 @@ public final class CatchUpClient {
     private volatile boolean needed;
     private volatile boolean running;
     private volatile boolean busy;
+    private volatile long behindThrough;
     private boolean failureTold;
     private ProgressLog taken;
     private final HedgedCalls probes;
@@ -75,6 +76,11 @@ public final class CatchUpClient {
     /** Returns whether the learner takes the log from a peer, or is about to. */
     public boolean isBusy() {
         return needed || busy;
+    }
+
+    /** Returns the instance up to which the learner must catch up from peers; 0 while acceptors supply it. */
+    public long behindThrough() {
+        return behindThrough;
     }
 
     /** Starts the thread. */
@@ -115,6 +121,7 @@ public final class CatchUpClient {
     private void step() throws InterruptedException {
         try {
             CatchUpProgress progress = loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
+            behindThrough = progress.needsPeer() ? progress.known() : 0;
             PeerAddresses addresses = calls.addresses().get();
             List<String> peers = addresses.all().stream().map(URI::toString).toList();
             List<String> members = addresses.members().stream().map(URI::toString).toList();
@@ -124,7 +131,7 @@ public final class CatchUpClient {
             }
             for (CatchUpEffect effect : catchUp.step(progress, peers, members, scheduler.nanoTime())) {
                 switch (effect) {
-                    case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from);
+                    case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from, progress.known());
                     case CatchUpEffect.ListSnapshots(String peer) -> listSnapshots(peer);
                     case CatchUpEffect.TakeSnapshot(String peer, long instance) -> takeSnapshot(peer, instance);
                     case CatchUpEffect.Wait(long nanos) -> rest(nanos);
@@ -159,10 +166,15 @@ public final class CatchUpClient {
         }
     }
 
-    private void takeLog(String peer, long from) throws InterruptedException {
+    private void takeLog(String peer, long from, long known) throws InterruptedException {
         gone.remove(peer);
         try {
-            if (calls.at(peer).log(from, this::learn) == 0) {
+            long count = calls.at(peer).log(from, (logId, first, batches) -> {
+                learn(logId, first, batches);
+                taken.report("Catching up from other learners has reached instance {} of {}",
+                        first + batches.size() - 1, known);
+            });
+            if (count == 0) {
                 catchUp.onLogEnded(peer);
             }
         } catch (PeerSource.RefusedException e) {
@@ -182,14 +194,18 @@ public final class CatchUpClient {
         }
     }
 
-    private void learn(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException {
+    /**
+     * Has the learner deliver consecutive batches, and waits for room if there is none. Any thread but the loop's may
+     * call it.
+     *
+     * @throws IOException if the batches do not continue the learner's log
+     */
+    public void learn(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException {
         while (true) {
             CatchUpProgress learned = loop.call(
                     (nowNanos, effects) -> learner.learn(logId, first, batches, nowNanos, effects), LOOP_NANOS_MAX);
             switch (PartVerdict.of(learned, first, batches.size())) {
                 case TAKEN -> {
-                    taken.report("Catching up from other learners has reached instance {} of {}", learned.next() - 1,
-                            learned.known());
                     return;
                 }
                 case AGAIN -> rest(PartVerdict.ROOM_WAIT_NANOS);

@@ -15,23 +15,23 @@ import java.util.List;
  * Brings a checkpoint from a peer into this learner's store. Every answer must be of this learner's log, because the
  * peer may change to another log between two calls. Thread-safe.
  */
-final class CheckpointTransfers {
+public final class CheckpointTransfers {
 
     private final CheckpointStore target;
 
-    CheckpointTransfers(CheckpointStore target) {
+    public CheckpointTransfers(CheckpointStore target) {
         this.target = target;
     }
 
     /** Copies a checkpoint. */
-    void copy(PeerSource peer, LogId log, Offer offer) throws IOException, InterruptedException {
+    public void copy(PeerSource peer, LogId log, Offer offer) throws IOException, InterruptedException {
         LearnerSnapshot state = peer.snapshot(offer.instance());
         PeerSource.requireLog(log, state.logId());
         peer.checkpoint(log, offer, bytes -> target.putCopy(offer.name(), state, offer.timeMillis(), bytes));
     }
 
     /** Appends to the newest checkpoint of an object those values that one answer from a peer's log has. */
-    void extend(PeerSource peer, LogId log, String name) throws IOException, InterruptedException {
+    public void extend(PeerSource peer, LogId log, String name) throws IOException, InterruptedException {
         Checkpoint base = target.newest(name);
         if (base == null) {
             throw new IOException("the checkpoint that was to be extended is gone");

@@ -1,6 +1,7 @@
 package io.synod.node.learner.peer;
 
 import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
@@ -19,8 +20,10 @@ public record HeldLog(int learner, LogId log, Holding holding) {
 
     /** The log's id is in a header of the answer. */
     List<String> toLines() {
-        return List.of(Integer.toString(learner), holding.store().name(), Long.toString(holding.first()),
-                Long.toString(holding.last()), Long.toString(holding.firstGiven()), line(holding.policy().toLimits()),
+        Holding.Lack lack = holding.lack();
+        return List.of(Integer.toString(learner), Boolean.toString(holding.hasDisk()), Long.toString(holding.first()),
+                Long.toString(holding.last()), lack.holes().toString(), Long.toString(lack.behindThrough()),
+                Long.toString(lack.givenUpThrough()), line(holding.policy().toLimits()),
                 line(holding.ordered()), line(holding.limits().toLimits()), line(holding.reach()));
     }
 
@@ -33,8 +36,10 @@ public record HeldLog(int learner, LogId log, Holding holding) {
         Iterator<String> in = lines.iterator();
         try {
             return new HeldLog(Integer.parseInt(in.next()), log,
-                    new Holding(Holding.Store.valueOf(in.next()), Long.parseLong(in.next()), Long.parseLong(in.next()),
-                            Long.parseLong(in.next()), Retention.of(limits(in.next())), limits(in.next()),
+                    new Holding(Boolean.parseBoolean(in.next()), Long.parseLong(in.next()), Long.parseLong(in.next()),
+                            new Holding.Lack(InstanceRanges.parse(in.next()), Long.parseLong(in.next()),
+                                    Long.parseLong(in.next())),
+                            Retention.of(limits(in.next())), limits(in.next()),
                             Retention.of(limits(in.next())), limits(in.next())));
         } catch (IllegalArgumentException | NoSuchElementException e) {
             throw new IOException("what it says of its log cannot be understood: " + e, e);

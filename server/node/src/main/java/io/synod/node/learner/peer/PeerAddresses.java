@@ -12,6 +12,8 @@ import java.util.stream.Stream;
  */
 public record PeerAddresses(List<URI> members, List<URI> removed) {
 
+    public static final PeerAddresses NONE = new PeerAddresses(List.of(), List.of());
+
     /** Returns the members, followed by the removed learners. */
     public List<URI> all() {
         return Stream.concat(members.stream(), removed.stream()).toList();

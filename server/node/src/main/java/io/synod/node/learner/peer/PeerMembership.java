@@ -30,7 +30,7 @@ public final class PeerMembership {
     }
 
     /** Returns the number of the newest membership that this learner knows. */
-    int number() {
+    public int number() {
         return memberships.get().number();
     }
 

@@ -7,7 +7,6 @@ import io.synod.cluster.RetentionLimits;
 import io.synod.learner.exchange.CheckpointExchange.Offer;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
 import io.synod.node.learner.checkpoint.CheckpointStore;
@@ -15,13 +14,16 @@ import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.StreamOrigins;
+import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.ErasureLines;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.retention.Holding;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
  * gives an application's bytes. {@code GET /peer/retention} gives the limits that a new learner may take.
  * {@code GET /peer/stored} says how much of the log is on the disk. {@code GET /peer/erasures?after=&through=} gives a
- * part of the record of erasures. {@code GET /peer/holding} gives a {@link HeldLog}.
+ * part of the record of erasures. {@code GET /peer/holding} gives a {@link HeldLog}, and
+ * {@code GET /peer/records?first=&last=&bytes=} a {@link LogPart}.
  *
  * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
  * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
@@ -210,11 +213,9 @@ public final class PeerServer {
      * Writes the instance up to which the log is whole on the disk; nothing if this learner has no disk. Many erasures
      * may ask at once, so the answer does not count as a transfer.
      */
-    public void stored(PeerExchange exchange) throws IOException {
+    public void stored(Holding own, PeerExchange exchange) throws IOException {
         requireTrusted();
-        StoreDamage damage = store.damage();
-        long whole = damage == null ? store.stored() : damage.first() - 1;
-        writeLines(checkpoints.store() == null ? Stream.empty() : Stream.of(Long.toString(whole)), exchange);
+        writeLines(own.hasDisk() ? Stream.of(Long.toString(own.wholeThrough())) : Stream.empty(), exchange);
     }
 
     /** Writes what this learner holds of the log. */
@@ -237,11 +238,23 @@ public final class PeerServer {
 
     /** Writes the origins of streams; nothing if they do not cover the instances from one through another. */
     public void origins(long first, long last, PeerExchange exchange) throws IOException {
+        writeChecked(() -> log.origins().offer(new StreamOrigins.Gap(first, last)), exchange);
+    }
+
+    /** Writes the end of a range as a {@link LogPart}, for a learner that heals. */
+    public void records(long first, long last, long bytesMax, PeerExchange exchange) throws IOException {
+        if (first < 1 || last < first) {
+            throw ProblemException.badRequest("first and last must be instances from 1, in ascending order");
+        }
+        writeChecked(() -> log.part(new InstanceRanges.Range(first, last), bytesMax).toBytes(), exchange);
+    }
+
+    private void writeChecked(Supplier<byte[]> made, PeerExchange exchange) throws IOException {
         enter();
         try {
-            byte[] origins = log.origins().offer(new StreamOrigins.Gap(first, last));
-            exchange.setHeader(CHECKSUM, Long.toHexString(Bytes.wrap(origins).checksum()));
-            writeBytes(origins, exchange);
+            byte[] body = made.get();
+            exchange.setHeader(CHECKSUM, Long.toHexString(Bytes.wrap(body).checksum()));
+            writeBytes(body, exchange);
         } finally {
             transfers.release();
         }

@@ -3,15 +3,17 @@ package io.synod.node.learner.peer;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.erasure.ErasureRecord;
 import io.synod.erasure.ErasureSpan;
 import io.synod.learner.exchange.CheckpointExchange.Offer;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
 import io.synod.node.learner.log.StreamOrigins;
+import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.storage.ErasureLines;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.retention.Holding;
 import io.synod.runtime.thread.Scheduler;
@@ -30,10 +32,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks one learner ({@link PeerServer}) for its log and snapshots. One part of the log is in memory at a time. */
-final class PeerSource {
+public final class PeerSource {
 
     /** Takes a part of the log. */
     @FunctionalInterface
@@ -52,7 +55,7 @@ final class PeerSource {
     }
 
     /** The peer no longer has the requested data, or never had it. */
-    static final class GoneException extends IOException {
+    public static final class GoneException extends IOException {
         private static final long serialVersionUID = 1L;
 
         GoneException(String message) {
@@ -61,7 +64,7 @@ final class PeerSource {
     }
 
     /** The peer knows a membership that this learner is about to hear of. */
-    static final class AheadException extends IOException {
+    public static final class AheadException extends IOException {
         private static final long serialVersionUID = 1L;
 
         AheadException(String message) {
@@ -241,7 +244,7 @@ final class PeerSource {
     }
 
     /** Returns the limits of retention that the peer passes on; none if its version is too old for that. */
-    RetentionLimits retention() throws IOException {
+    public RetentionLimits retention() throws IOException {
         return retention(RetentionLimits.NONE);
     }
 
@@ -263,7 +266,7 @@ final class PeerSource {
      * @throws GoneException if the peer's version is 0.5.0 or earlier
      * @throws IOException also if the peer has another log
      */
-    HeldLog held(LogId log) throws IOException {
+    public HeldLog held(LogId log) throws IOException {
         try (Answer answer = get("/peer/holding")) {
             HeldLog held = HeldLog.ofLines(logId(answer.response), lines(answer));
             if (held.log().isKnown()) {
@@ -283,8 +286,7 @@ final class PeerSource {
         long first = snapshots.getFirst() + 1;
         long last = snapshots.getLast() + 1;
         return kept.equals(RetentionLimits.NONE) ? Holding.inMemory(first, last)
-                : new Holding(Holding.Store.SOUND, first, last, first, kept.toRetention(), ChosenLimits.NONE,
-                        kept.toRetention(), ChosenLimits.NONE);
+                : Holding.onDisk(first, last, InstanceRanges.NONE, kept.toRetention());
     }
 
     /**
@@ -308,11 +310,19 @@ final class PeerSource {
     }
 
     /**
-     * Returns the first spans of the peer's record of erasures that cover any instance after one and up to another.
+     * Gives the spans of the peer's record of erasures that cover any instance of a gap.
      *
      * @throws IOException also if the peer has another log, or is too old to keep a record
      */
-    List<ErasureSpan> erasures(LogId log, long after, long through) throws IOException {
+    public void forEachErasure(LogId log, ErasureRecord.Gap gap, Consumer<ErasureSpan> consumer) throws IOException {
+        for (long after = gap.after(); after < gap.through();) {
+            List<ErasureSpan> spans = erasures(log, after, gap.through());
+            spans.forEach(consumer);
+            after = spans.isEmpty() ? gap.through() : Math.max(after + 1, spans.getLast().instance());
+        }
+    }
+
+    private List<ErasureSpan> erasures(LogId log, long after, long through) throws IOException {
         try (Answer answer = get("/peer/erasures?after=" + after + "&through=" + through)) {
             List<String> lines = lines(answer);
             requireLog(log, logId(answer.response));
@@ -327,20 +337,38 @@ final class PeerSource {
      *
      * @throws IOException also if the peer has another log, or its version has no origins
      */
-    byte[] origins(LogId log, StreamOrigins.Gap gap) throws IOException {
-        try (Answer answer = get("/peer/origins?first=" + gap.first() + "&last=" + gap.last());
-                InputStream body = answer.body()) {
+    public byte[] origins(LogId log, StreamOrigins.Gap gap) throws IOException {
+        return checked(log, "/peer/origins?first=" + gap.first() + "&last=" + gap.last());
+    }
+
+    /**
+     * Returns the end of a range as the peer has stored it; no instances if the peer lacks the last one.
+     *
+     * @throws IOException also if the peer has another log, or the answer was changed on its way
+     */
+    public LogPart records(LogId log, InstanceRanges.Range range, long bytesMax) throws IOException {
+        try {
+            return LogPart.of(
+                    checked(log, "/peer/records?first=" + range.first() + "&last=" + range.last() + "&bytes=" + bytesMax),
+                    range);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its records cannot be understood: " + e.getMessage(), e);
+        }
+    }
+
+    private byte[] checked(LogId log, String path) throws IOException {
+        try (Answer answer = get(path); InputStream body = answer.body()) {
             requireLog(log, logId(answer.response));
-            byte[] origins = body.readAllBytes();
-            if (Bytes.wrap(origins).checksum() != number(answer.response, PeerServer.CHECKSUM, HEX)) {
-                throw new IOException("its origins do not match their checksum");
+            byte[] bytes = body.readAllBytes();
+            if (Bytes.wrap(bytes).checksum() != number(answer.response, PeerServer.CHECKSUM, HEX)) {
+                throw new IOException("the answer to " + path + " does not match its checksum");
             }
-            return origins;
+            return bytes;
         }
     }
 
     /** Returns the messages of failures that the peer holds. */
-    List<FailureMessage> failures(LogId log) throws IOException {
+    public List<FailureMessage> failures(LogId log) throws IOException {
         try (Answer answer = get("/peer/failures")) {
             List<String> lines = lines(answer);
             requireLog(log, logId(answer.response));
@@ -368,10 +396,10 @@ final class PeerSource {
     }
 
     /** The checkpoints that a peer offers, the deletions that it knows, and the peer's log. */
-    record Listed(LogId log, List<Offer> offers, List<CheckpointDeletion> deletions) {}
+    public record Listed(LogId log, List<Offer> offers, List<CheckpointDeletion> deletions) {}
 
     /** Lists the newest checkpoint of each name, if the peer has as much of the log as that checkpoint needs. */
-    Listed checkpoints() throws IOException {
+    public Listed checkpoints() throws IOException {
         try (Answer answer = get("/peer/checkpoints?times=true")) {
             List<Offer> offers = new ArrayList<>();
             List<CheckpointDeletion> deletions = new ArrayList<>();

@@ -1,15 +1,31 @@
 package io.synod.node.learner.record;
 
+import io.synod.protocol.InstanceRanges;
+
 /** An instance's record was durable, but cannot be read any more. The message names the damage and its place. */
 public final class RecordDamagedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final long instance;
+    private final long first;
+    private final long last;
 
     public RecordDamagedException(long instance, String what, Throwable cause) {
+        this(instance, new InstanceRanges.Range(instance, instance), what, cause);
+    }
+
+    /** @param hole the unreadable instances around this one, as far as they are known */
+    public RecordDamagedException(long instance, InstanceRanges.Range hole, String what, Throwable cause) {
         super("what is stored of instance " + instance + " is damaged: " + what, cause);
         this.instance = instance;
+        this.first = hole.first();
+        this.last = hole.last();
+    }
+
+    /** Returns the unreadable instances around the damaged one, as far as they are known. */
+    public InstanceRanges.Range hole() {
+        return new InstanceRanges.Range(first, last);
     }
 
     /** Returns the instance whose record is damaged. */

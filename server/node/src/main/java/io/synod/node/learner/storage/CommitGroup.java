@@ -56,9 +56,18 @@ record CommitGroup(List<LogChange> changes, long handedBytes) {
                     changes.add(new LogChange.Replaced(snapshot,
                             range.onReplaced(snapshot.instance(), snapshot.length(), mark.timeMillis())));
                 }
-                case LogChange.SnapshotDropped unused -> changes.add(change);
+                case LogChange.SnapshotDropped(long instance) -> {
+                    range.onSnapshotLost(instance);
+                    changes.add(change);
+                }
                 case LogChange.Cut unused -> changes.add(change);
-                case LogChange.Prepended unused -> changes.add(change);
+                case LogChange.Prepended(long first, long end, Mark mark) -> {
+                    // After a cut or a skip, the added instances no longer adjoin the log.
+                    if (end == range.first()) {
+                        changes.add(new LogChange.Prepended(first, end,
+                                range.onPrepended(first, mark.bytes(), mark.timeMillis())));
+                    }
+                }
                 case LogChange.Truncated unused -> changes.add(change);
                 case LogChange.ErasureBegun unused -> changes.add(change);
                 case LogChange.ErasuresDropped unused -> changes.add(change);

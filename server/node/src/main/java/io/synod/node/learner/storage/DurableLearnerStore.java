@@ -9,6 +9,7 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
@@ -81,7 +82,9 @@ public final class DurableLearnerStore implements LearnerStore {
     private volatile long handedInstance;
     /** The store commits without pauses until this instance is durable. */
     private final AtomicLong awaitedInstance = new AtomicLong();
-    private final StoredRecords records = new StoredRecords(this::found);
+    private final KnownDamage damage = new KnownDamage(this::wake);
+    private final StoredRecords records = new StoredRecords(damage);
+    private final StoreHealing healing;
     private final StoreErasures erasures;
     private volatile NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
@@ -129,9 +132,9 @@ public final class DurableLearnerStore implements LearnerStore {
         this.logEngine = logEngine;
         this.scheduler = scheduler;
         this.pacing = pacing;
-        erasures =
-                new StoreErasures(path, records, change -> hand(change, 0), () -> failure == null && !ending,
-                        scheduler);
+        StoreWork work = new StoreWork(records, change -> hand(change, 0), () -> failure == null && !ending, scheduler);
+        erasures = new StoreErasures(path, work);
+        healing = new StoreHealing(work, damage, this::extent);
         thread = scheduler.newThread("paxos-learner-storage", this::run);
     }
 
@@ -160,11 +163,13 @@ public final class DurableLearnerStore implements LearnerStore {
         LogTable engine = logEngine.open(opened.engine(), opened.identity());
         table = engine;
         records.open(engine);
+        engine.whenUnreadable(damage::found);
         LogTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
-        return LogLoading.withoutEarlyNotes(engine, isContinued(loaded)
-                ? LogLoading.truncated(path, opened, engine, loaded, Objects.requireNonNull(continuation))
-                : loaded);
+        if (isContinued(loaded)) {
+            loaded = LogLoading.truncated(path, opened, engine, loaded, Objects.requireNonNull(continuation));
+        }
+        return LogLoading.withoutEarlyNotes(engine, Remnants.rewound(path, opened, engine, loaded));
     }
 
     private boolean isContinued(LogTable.Loaded loaded) {
@@ -185,8 +190,14 @@ public final class DurableLearnerStore implements LearnerStore {
         told = range.last();
         StoreNotes remembered = new StoreNotes(path, opened);
         notes = remembered;
-        damageTold = remembered.damage();
-        records.begin(range, loaded.snapshots().keySet(), damageTold);
+        records.begin(range, loaded.snapshots().keySet());
+        StoreDamage noted = remembered.damage();
+        if (noted != null) {
+            damage.found(noted.holes(), noted.what());
+        }
+        // The instances after the snapshot have just been read.
+        damage.closed(InstanceRanges.of(range.base() + 1, Long.MAX_VALUE));
+        damageTold = damage.get();
         LearnerSnapshot snapshot = range.base() == 0 ? null : records.loadSnapshot(range.base());
         // A damaged store's earlier reports no longer count, so the learner reports under a new storage id.
         StorageId storageId = damageTold == null ? opened.identity().storageId() : fresh.storageId();
@@ -288,9 +299,7 @@ public final class DurableLearnerStore implements LearnerStore {
         thread.unpark();
     }
 
-    /** Logs the damage that a reader found, and wakes the store's thread to note and report it. */
-    private void found(StoreDamage damage) {
-        log.error("The store in {}: {}{}", path, damage.text(), Objects.requireNonNull(directory).wayBack());
+    private void wake() {
         thread.unpark();
     }
 
@@ -344,8 +353,8 @@ public final class DurableLearnerStore implements LearnerStore {
 
     private boolean isUntold() {
         return told < records.stored() || failure != null && !failureTold
-                || !Objects.equals(damageTold, records.damage())
-                || Objects.requireNonNull(notes).lack(records.damage(), suspect);
+                || !Objects.equals(damageTold, damage.get())
+                || Objects.requireNonNull(notes).lack(damage.get(), suspect);
     }
 
     private void commit() {
@@ -387,9 +396,9 @@ public final class DurableLearnerStore implements LearnerStore {
     private void tell() {
         StoreReports hearing = Objects.requireNonNull(reports);
         note();
-        StoreDamage damage = records.damage();
-        if (damage != null && !damage.equals(damageTold) && hearing.damaged(damage)) {
-            damageTold = damage;
+        StoreDamage known = damage.get();
+        if (!Objects.equals(known, damageTold) && hearing.damaged(known)) {
+            damageTold = known;
         }
         long now = records.stored();
         if (told < now && hearing.stored(now)) {
@@ -402,7 +411,7 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private void note() {
-        Objects.requireNonNull(notes).update(records.damage(), suspect);
+        Objects.requireNonNull(notes).update(damage.get(), suspect);
     }
 
     private void fail(Throwable cause) {
@@ -447,6 +456,11 @@ public final class DurableLearnerStore implements LearnerStore {
         opened.copyNotesTo(target);
     }
 
+    /** Returns what checks and fills this store. */
+    public StoreHealing healing() {
+        return healing;
+    }
+
     /** Returns the engine that opens this store and its copies. */
     public LogEngine engine() {
         return logEngine;
@@ -479,7 +493,7 @@ public final class DurableLearnerStore implements LearnerStore {
 
     @Override
     public @Nullable StoreDamage damage() {
-        return records.damage();
+        return damage.get();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogRetention;
 import io.synod.logging.Logger;
 import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
 import io.synod.retention.LearnerRetention;
@@ -228,16 +229,19 @@ public final class KeptRetention {
         return storage.store.extent();
     }
 
-    /** Returns what the store holds, and by which limits. */
-    public Holding holding() {
+    /** Returns whether the learner knows the limits that it is to run with (rule K5). */
+    public synchronized boolean knowsLimits() {
+        return machine.hasCaughtUp() && machine.note().isSettled();
+    }
+
+    /** Returns what the store holds, and by which limits. The parameters are those of {@link Holding.Lack}. */
+    public Holding holding(long behindThrough, long givenUpThrough) {
         View now = view;
         LogExtent stored = extent();
         long cut = stored.marks().firstKey();
-        StoreDamage damage = storage.store.damage();
-        long snapshot = cut == 0 ? 0
-                : storage.store.snapshots().stream().filter(at -> at >= cut).findFirst().orElse(cut);
-        return new Holding(damage != null && damage.last() >= cut ? Holding.Store.DAMAGED : Holding.Store.SOUND,
-                cut + 1, storage.store.stored(), snapshot + 1, now.log.isInLog() ? now.cluster : now.kept,
+        InstanceRanges holes = StoreDamage.holesOf(storage.store.damage()).above(cut);
+        return new Holding(true, cut + 1, storage.store.stored(), new Holding.Lack(holes, behindThrough, givenUpThrough),
+                now.log.isInLog() ? now.cluster : now.kept,
                 now.log.policy().ordered(), now.limits, stored.reach(learner.storing(), scheduler.currentTimeMillis()));
     }
 

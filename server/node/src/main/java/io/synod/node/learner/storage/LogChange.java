@@ -58,8 +58,12 @@ public sealed interface LogChange {
     /** The log is dropped up to a mark, and the mark stays. */
     record Cut(long through) implements LogChange {}
 
-    /** The log begins with an earlier instance again, and has a mark before it. An instance without a record is a hole. */
-    record Prepended(long first, Mark mark) implements LogChange {}
+    /**
+     * The log begins with an earlier instance again, and has a mark before it. An instance without a record is a hole.
+     *
+     * @param end the instance with which the log has begun so far
+     */
+    record Prepended(long first, long end, Mark mark) implements LogChange {}
 
     /** All instances, snapshots and marks after an instance are dropped. */
     record Truncated(long last) implements LogChange {}

@@ -295,7 +295,7 @@ final class RocksLogTable implements LogTable {
             }
             case LogChange.SnapshotDropped(long instance) -> batch.delete(snapshots, LogRecords.number(instance));
             case LogChange.Cut(long through) -> cut(through);
-            case LogChange.Prepended(long first, Mark mark) -> {
+            case LogChange.Prepended(long first, long unused, Mark mark) -> {
                 batch.put(state, LogRecords.FIRST, LogRecords.number(first));
                 batch.put(state, LogRecords.markKey(first - 1), LogRecords.mark(mark));
             }

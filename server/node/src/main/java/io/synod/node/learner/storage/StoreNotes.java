@@ -4,22 +4,29 @@ import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
+import io.synod.protocol.InstanceRanges;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a learner's store's notes about itself, in files beside the engine. A note is durable and replaces the previous
- * note of its kind. {@code unreadable} holds the lowest and the highest damaged instance and a description, and
- * {@code doubted} holds the reason and the detail, one line each.
+ * note of its kind. {@code doubted} holds the reason and the detail, one line each. {@code unreadable} holds the lowest
+ * and the highest damaged instance, and a description. That description begins with the exact holes, where 0.5.0 does
+ * not mind them.
  */
 final class StoreNotes {
 
     private static final Logger log = Logger.of(DurableLearnerStore.class);
+
+    private static final Pattern HOLES = Pattern.compile("\\[([0-9,-]+)] ");
 
     private final Path path;
     private final Path unreadable;
@@ -60,7 +67,11 @@ final class StoreNotes {
         }
         try {
             List<String> lines = lines(file, 3);
-            return new StoreDamage(Long.parseLong(lines.get(0)), Long.parseLong(lines.get(1)), lines.get(2));
+            Matcher holes = HOLES.matcher(lines.get(2));
+            return holes.lookingAt()
+                    ? new StoreDamage(InstanceRanges.parse(holes.group(1) + "," + lines.get(0) + "," + lines.get(1)),
+                            lines.get(2).substring(holes.end()))
+                    : new StoreDamage(Long.parseLong(lines.get(0)), Long.parseLong(lines.get(1)), lines.get(2));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " cannot be understood: " + e.getMessage(), e);
         }
@@ -88,17 +99,19 @@ final class StoreNotes {
 
     /** Returns whether damage or a doubt is not noted yet. */
     boolean lack(@Nullable StoreDamage damage, @Nullable SuspectLog why) {
-        return damage != null && !damage.equals(damageNoted) || why != null && !why.equals(suspectNoted);
+        return !Objects.equals(damage, damageNoted) || why != null && !why.equals(suspectNoted);
     }
 
     /** Notes damage and doubts for the next start. The next call repeats a failed note, which is logged once. */
     void update(@Nullable StoreDamage damage, @Nullable SuspectLog why) {
         try {
-            if (damage != null && !damage.equals(damageNoted)) {
-                StoreFiles.write(unreadable,
-                        List.of(Long.toString(damage.first()), Long.toString(damage.last()), oneLine(damage.what())));
-                damageNoted = damage;
+            if (damage == null && damageNoted != null) {
+                Files.deleteIfExists(unreadable);
+            } else if (damage != null && !damage.equals(damageNoted)) {
+                StoreFiles.write(unreadable, List.of(Long.toString(damage.first()), Long.toString(damage.last()),
+                        "[" + damage.holes() + "] " + oneLine(damage.what())));
             }
+            damageNoted = damage;
             if (why != null && !why.equals(suspectNoted)) {
                 StoreFiles.write(suspect, List.of(why.reason().name(), oneLine(why.detail())));
                 suspectNoted = why;

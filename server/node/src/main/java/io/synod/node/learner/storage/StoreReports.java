@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import io.synod.learner.setup.StoreDamage;
+import org.jspecify.annotations.Nullable;
 
 /** Receives the reports of a learner's store. The store's thread calls these methods. */
 public interface StoreReports {
@@ -21,12 +22,12 @@ public interface StoreReports {
     void cut(long first);
 
     /**
-     * Reports that a durable record cannot be read any more.
+     * Reports that the store has got or lost a hole.
      *
-     * @param damage all damage that is known
+     * @param damage all damage that is known; null if none is left
      * @return whether the learner took the report; if not, the store repeats the report
      */
-    boolean damaged(StoreDamage damage);
+    boolean damaged(@Nullable StoreDamage damage);
 
     /**
      * Reports that a commit failed, and that the store makes nothing durable from now on.

@@ -3,11 +3,11 @@ package io.synod.node.learner.storage;
 import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.retention.RetainedLog;
 import io.synod.storage.ResourceExhaustedException;
 import java.io.IOException;
@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +39,7 @@ final class StoredRecords {
 
     /** Readers hold the read lock while they use the engine, and the engine is closed under the write lock. */
     private final ReentrantReadWriteLock engineUse = new ReentrantReadWriteLock();
-    private final AtomicReference<@Nullable StoreDamage> damage = new AtomicReference<>();
-    private final Consumer<StoreDamage> onDamage;
+    private final KnownDamage damage;
 
     private volatile @Nullable LogTable table;
     /** Has the instances that were handed over and are not durable yet; null until the first one is handed over. */
@@ -53,9 +50,9 @@ final class StoredRecords {
     /** The instances of durable snapshots. A commit replaces the whole set, so that no reader sees half of a commit. */
     private volatile NavigableSet<Long> snapshots = new TreeSet<>();
 
-    /** @param onDamage is called on the reader's thread whenever the known damage grows */
-    StoredRecords(Consumer<StoreDamage> onDamage) {
-        this.onDamage = onDamage;
+    /** @param damage is told of each record that cannot be read */
+    StoredRecords(KnownDamage damage) {
+        this.damage = damage;
     }
 
     /** Sets the engine to read from. */
@@ -64,12 +61,11 @@ final class StoredRecords {
         closed = false;
     }
 
-    /** Sets the range, snapshots and damage that were found when the store was loaded. */
-    void begin(RetainedLog range, Set<Long> durableSnapshots, @Nullable StoreDamage known) {
-        first = range.first();
+    /** Sets the range and the snapshots that were found when the store was loaded. */
+    void begin(RetainedLog range, Set<Long> durableSnapshots) {
+        first(range.first());
         stored = range.last();
         snapshots = new TreeSet<>(durableSnapshots);
-        damage.set(known);
     }
 
     /** The first instance that is kept. */
@@ -79,7 +75,10 @@ final class StoredRecords {
 
     /** Sets the first instance that is kept. */
     void first(long instance) {
-        first = instance;
+        if (instance != first) {
+            first = instance;
+            damage.keepFrom(instance);
+        }
     }
 
     /** Returns the instance up to which the log is durable. */
@@ -87,11 +86,7 @@ final class StoredRecords {
         return stored;
     }
 
-    /** Returns the known damage; null if none is known. */
-    @Nullable
-    StoreDamage damage() {
-        return damage.get();
-    }
+    
 
     /** Makes the instances of a window readable while they await their commit. */
     void awaitIn(RecordWindow window) {
@@ -140,7 +135,10 @@ final class StoredRecords {
                 // The instance was cut during the read.
                 return null;
             }
-            throw unreadable(instance, e);
+            requireDamage(instance, e);
+            String what = String.valueOf(e.getMessage());
+            damage.found(InstanceRanges.of(instance, instance), what);
+            throw new RecordDamagedException(instance, damage.holes().around(instance), what, e);
         }
     }
 
@@ -168,13 +166,19 @@ final class StoredRecords {
     LearnerSnapshot snapshotAtOrBelow(long instance) {
         Long at = snapshots.floor(instance);
         try {
-            return at == null ? null : loadSnapshot(at);
+            LearnerSnapshot snapshot = at == null ? null : loadSnapshot(at);
+            if (at != null && snapshot == null && snapshots.contains(at)) {
+                damage.doubtSnapshots(true);
+            }
+            return snapshot;
         } catch (IOException e) {
             if (!snapshots.contains(at)) {
                 // The snapshot was dropped during the read.
                 return null;
             }
-            throw unreadable(at, e);
+            requireDamage(at, e);
+            damage.doubtSnapshots(true);
+            throw new RecordDamagedException(at, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -209,20 +213,12 @@ final class StoredRecords {
         }
     }
 
-    private RuntimeException unreadable(long instance, IOException cause) {
+    private static void requireDamage(long instance, IOException cause) {
         if (cause instanceof ResourceExhaustedException) {
             // A read may have to open a file. The store is intact if the process has too many open files for that.
-            return ProblemException.unavailable(ProblemType.UNAVAILABLE,
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "instance " + instance + " cannot be read now: " + cause.getMessage());
         }
-        String what = String.valueOf(cause.getMessage());
-        StoreDamage before = damage.get();
-        StoreDamage now = damage.updateAndGet(
-                known -> known == null ? new StoreDamage(instance, instance, what) : known.with(instance));
-        if (now != null && !now.equals(before)) {
-            onDamage.accept(now);
-        }
-        return new RecordDamagedException(instance, what, cause);
     }
 
     /**
@@ -239,7 +235,7 @@ final class StoredRecords {
         }
     }
 
-    /** Runs a rewrite or a purge, which {@link #stopErasing} ends. */
+    /** Runs a check, a rewrite or a purge, which {@link #stopErasing} ends. */
     void use(EngineUser user) throws IOException, InterruptedException {
         engineUse.readLock().lock();
         try {

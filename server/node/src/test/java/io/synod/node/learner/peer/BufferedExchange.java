@@ -31,7 +31,8 @@ public final class BufferedExchange implements PeerExchange {
         switch (http.getRequestURI().getPath()) {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
             case "/peer/retention" -> server.retention(exchange);
-            case "/peer/stored" -> server.stored(exchange);
+            case "/peer/records" ->
+                server.records(exchange.number("first"), exchange.number("last"), exchange.number("bytes"), exchange);
             case "/peer/origins" -> server.origins(exchange.number("first"), exchange.number("last"), exchange);
             case "/peer/checkpoints" -> server.checkpoints(exchange.target().endsWith("times=true"), exchange);
             case "/peer/snapshots" -> server.snapshots(exchange);
@@ -47,6 +48,7 @@ public final class BufferedExchange implements PeerExchange {
         PeerServer server = learner.peerServer();
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
+            case "/peer/stored" -> server.stored(learner.held().holding(), exchange);
             case "/peer/holding" -> server.holding(learner.held(), exchange);
             case "/peer/erasures" -> server.erasures(learner.erasureRecord(), exchange.number("after"),
                     exchange.number("through"), exchange);

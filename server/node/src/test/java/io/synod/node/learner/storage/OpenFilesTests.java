@@ -69,11 +69,12 @@ class OpenFilesTests {
         LogTable table = mock(LogTable.class);
         when(table.read(1)).thenThrow(RocksEngine.failed("cannot be read",
                 new RocksDBException(state, new Status(Status.Code.IOError, Status.SubCode.None, state))));
-        StoredRecords records = new StoredRecords(_ -> {});
+        KnownDamage damage = new KnownDamage(() -> {});
+        StoredRecords records = new StoredRecords(damage);
         records.open(table);
         records.committed(List.of(), 1);
 
         assertThatThrownBy(() -> records.read(1)).isInstanceOf(ProblemException.class).hasMessageContaining(state);
-        assertThat(records.damage()).isNull();
+        assertThat(damage.get()).isNull();
     }
 }

@@ -183,7 +183,7 @@ final class StoreRig implements StoreReports, AutoCloseable {
     }
 
     @Override
-    public boolean damaged(StoreDamage damage) {
+    public boolean damaged(@Nullable StoreDamage damage) {
         damaged = damage;
         return true;
     }

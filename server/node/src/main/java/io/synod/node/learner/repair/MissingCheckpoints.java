@@ -1,4 +1,4 @@
-package io.synod.node.learner.peer;
+package io.synod.node.learner.repair;
 
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.exchange.CheckpointExchange;
@@ -7,38 +7,35 @@ import io.synod.learner.exchange.ExchangeEffect;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.peer.CheckpointTransfers;
+import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.peer.PeerSource;
 import io.synod.protocol.LogId;
-import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
-import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a learner's {@link CheckpointExchange} on a thread of its own. Each call to a peer has a thread too, so that a
- * peer that hangs delays no other peer. Thread-safe.
+ * Runs a learner's {@link CheckpointExchange} on the thread of a {@link Repairer}. Thread-safe.
  */
-public final class CheckpointFetcher {
+public final class MissingCheckpoints {
 
-    private static final Logger logger = Logger.of(CheckpointFetcher.class);
-    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Logger logger = Logger.of(MissingCheckpoints.class);
+    
     private static final String STOPPED = "this learner is stopping";
 
     private final CheckpointExchange exchange;
@@ -50,13 +47,11 @@ public final class CheckpointFetcher {
     private final Predicate<Runnable> onLoop;
     private final IntConsumer settled;
 
-    /** What has happened. The queue is bounded by the callers that wait, and by two calls for each peer. */
-    private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
+    private final Repairer repairer;
     /** The callers that wait, each for its doubt. */
     private final Map<Long, CompletableFuture<Optional<String>>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong demands = new AtomicLong();
-    private final Queue<ScheduledThread> calling = new ConcurrentLinkedQueue<>();
-    private final ScheduledThread thread;
+    
     private volatile boolean isStopped;
     /** The membership for which the learner is settled, until the learner has been told. */
     private @Nullable Integer untold;
@@ -70,21 +65,18 @@ public final class CheckpointFetcher {
      * @param settled tells the learner, on the loop's thread, the membership for which it has the checkpoints of its
      *     peers; 0 for none
      */
-    public CheckpointFetcher(CheckpointExchange exchange, DeliveredLog log, CheckpointStore store, PeerCalls calls,
-            Predicate<Runnable> onLoop, IntConsumer settled) {
+    public MissingCheckpoints(CheckpointExchange exchange, DeliveredLog log, CheckpointStore store, PeerCalls calls,
+            Repairer repairer, Predicate<Runnable> onLoop, IntConsumer settled) {
         this.exchange = exchange;
         this.log = log;
         this.store = store;
         this.transfers = new CheckpointTransfers(store);
         this.calls = calls;
         this.scheduler = calls.scheduler();
-        this.thread = scheduler.newThread("paxos-checkpoints", this::run);
+        this.repairer = repairer;
         this.onLoop = onLoop;
         this.settled = settled;
-    }
-
-    public void start() {
-        thread.start();
+        repairer.addStep(this::step);
     }
 
     /**
@@ -94,7 +86,7 @@ public final class CheckpointFetcher {
     public void skipped() {
         settled.accept(0);
         skips++;
-        post(() -> {
+        repairer.post(() -> {
             handledSkips++;
             untold = null;
             exchange.unsettle();
@@ -114,36 +106,12 @@ public final class CheckpointFetcher {
             if (isStopped) {
                 return STOPPED;
             }
-            post(() -> exchange.demand(id, names));
+            repairer.post(() -> exchange.demand(id, names));
             return scheduler.await(doubt, Long.MAX_VALUE).orElse(null);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("no demand ends with an exception", e);
         } finally {
             waiting.remove(id);
-        }
-    }
-
-    private void post(Runnable event) {
-        events.add(event);
-        thread.unpark();
-    }
-
-    private void run() {
-        try {
-            while (!isStopped) {
-                step();
-                if (events.isEmpty()) {
-                    scheduler.park(STEP_NANOS);
-                }
-                for (Runnable event = events.poll(); event != null; event = events.poll()) {
-                    event.run();
-                }
-            }
-        } catch (RuntimeException e) {
-            logger.error("This learner takes no more checkpoints from other learners until it is restarted", e);
-        } finally {
-            isStopped = true;
-            waiting.values().forEach(doubt -> doubt.complete(Optional.of(STOPPED)));
         }
     }
 
@@ -162,10 +130,10 @@ public final class CheckpointFetcher {
         PeerAddresses peers = calls.addresses().get();
         CheckpointHoldings holdings = new CheckpointHoldings(own, number, log.firstKept(), newest, copies);
         for (ExchangeEffect effect : exchange.step(holdings,
-                texts(peers.members()), texts(peers.removed()), scheduler.nanoTime())) {
+                Need.named(peers.members()), Need.named(peers.removed()), scheduler.nanoTime())) {
             switch (effect) {
-                case ExchangeEffect.Ask(String peer) -> call(() -> ask(peer));
-                case ExchangeEffect.Fetch fetch -> call(() -> fetch(fetch, own));
+                case ExchangeEffect.Ask(String peer) -> repairer.call(() -> ask(peer));
+                case ExchangeEffect.Fetch fetch -> repairer.call(() -> fetch(fetch, own));
                 case ExchangeEffect.Settled(int settledIn) -> untold = settledIn;
                 case ExchangeEffect.Answer answer -> answer(answer);
                 case ExchangeEffect.Warn(String text) -> logger.warn("{}", text);
@@ -185,21 +153,11 @@ public final class CheckpointFetcher {
         });
     }
 
-    private static List<String> texts(List<URI> peers) {
-        return peers.stream().map(URI::toString).toList();
-    }
-
     private void answer(ExchangeEffect.Answer answer) {
         CompletableFuture<Optional<String>> doubt = waiting.get(answer.demand());
         if (doubt != null) {
             doubt.complete(Optional.ofNullable(answer.doubt()));
         }
-    }
-
-    /** Makes a call on a thread of its own. The call returns the event that reports its outcome. */
-    private void call(Supplier<Runnable> call) {
-        calling.removeIf(caller -> !caller.isAlive());
-        calling.add(scheduler.start("paxos-checkpoints-call", () -> post(call.get())));
     }
 
     private Runnable ask(String peer) {
@@ -237,12 +195,9 @@ public final class CheckpointFetcher {
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
-    /** Ends all threads and waits for them, so that no checkpoint is written after the node is closed. */
+    /** Ends all waits, since the repairer has stopped. */
     public void stop() {
         isStopped = true;
-        thread.interrupt();
-        thread.awaitEnd();
-        calling.forEach(ScheduledThread::interrupt);
-        calling.forEach(ScheduledThread::awaitEnd);
+        waiting.values().forEach(doubt -> doubt.complete(Optional.of(STOPPED)));
     }
 }

@@ -1,4 +1,4 @@
-package io.synod.node.learner.peer;
+package io.synod.node.learner.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,10 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.exchange.CheckpointExchange;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.peer.PeerMembership;
+import io.synod.node.learner.peer.PeerSeals;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
@@ -25,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The test's thread is the loop's thread. */
 @Timeout(60)
-class CheckpointFetcherTests {
+class MissingCheckpointsTests {
 
     private static final LogId LOG = new LogId(0xABC);
 
@@ -40,13 +44,14 @@ class CheckpointFetcherTests {
                 own.acceptors(), own.proposers(), own.learners()));
         BlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
         List<Integer> told = new ArrayList<>();
-        CheckpointFetcher fetcher = new CheckpointFetcher(new CheckpointExchange(), log,
+        Repairer repairer = new Repairer(() -> new PeerAddresses(List.of(), List.of()), Scheduler.SYSTEM);
+        MissingCheckpoints fetcher = new MissingCheckpoints(new CheckpointExchange(), log,
                 new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> 1, null),
                 new PeerCalls(() -> new PeerAddresses(List.of(), List.of()), ServiceCalls.plain(),
                         new PeerSeals(() -> null, 1, new SplittableRandom(1)),
                         new PeerMembership(() -> known, Levels.OWN), Scheduler.SYSTEM),
-                mailbox::add, told::add);
-        fetcher.start();
+                repairer, mailbox::add, told::add);
+        repairer.start();
         try {
             Runnable settledBeforeTheSkip = mailbox.take();
             fetcher.skipped();
@@ -56,7 +61,7 @@ class CheckpointFetcherTests {
             mailbox.take().run();
             assertThat(told).containsExactly(0, 1);
         } finally {
-            fetcher.stop();
+            repairer.stop();
         }
     }
 }

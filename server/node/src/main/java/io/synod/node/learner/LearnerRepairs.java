@@ -1,0 +1,117 @@
+package io.synod.node.learner;
+
+import io.synod.learner.setup.StoreDamage;
+import io.synod.logging.Logger;
+import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.peer.CatchUpClient;
+import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.repair.DamageCheck;
+import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.MissingInstances;
+import io.synod.node.learner.repair.PeerHoldings;
+import io.synod.node.learner.repair.Repairer;
+import io.synod.node.learner.repair.Scrubber;
+import io.synod.node.learner.repair.StoreTurn;
+import io.synod.node.learner.storage.DurableLearnerStore;
+import io.synod.node.learner.storage.KeptRetention;
+import io.synod.node.learner.storage.StoreCopy;
+import io.synod.protocol.InstanceRanges;
+import io.synod.repair.RepairSchedule.Subject;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts together what checks and heals a learner's stored log, and is the way to it for operators. Thread-safe. */
+public final class LearnerRepairs {
+
+    private static final Logger logger = Logger.of(LearnerRepairs.class);
+    /** The beginning of the log is taken only while so much more is free than new instances need. */
+    private static final long SPARE_BYTES = 64 << 20;
+
+    private final Repairer repairer;
+    private final PeerHoldings holdings;
+    private final StoreTurn turn;
+    private final ErasureWalk walk;
+    private @Nullable MissingInstances instances;
+    private @Nullable Scrubber scrubber;
+    /** Only the store's thread uses this field once it runs. */
+    private InstanceRanges holes = InstanceRanges.NONE;
+
+    LearnerRepairs(Repairer repairer, PeerHoldings holdings, ErasureWalk walk) {
+        this.repairer = repairer;
+        this.holdings = holdings;
+        this.walk = walk;
+        this.turn = new StoreTurn(walk.scheduler());
+        repairer.add(holdings);
+    }
+
+    /** Adds what only a learner with a disk needs. It is called before the start. */
+    void heal(LearnerStorage storage, KeptRetention retention, CheckpointStore checkpoints, PeerCalls peers,
+            CatchUpClient catchUp) throws IOException {
+        DurableLearnerStore store = Objects.requireNonNull(storage.retention()).store();
+        LearnerServiceSettings settings = storage.configuration();
+        repairer.add(new DamageCheck(store.healing(), turn, () -> {
+            // If the loop has no room now, the next attempt asks again.
+            var unused = walk.loop().execute(walk.learner()::takeSnapshot);
+        }));
+        instances = new MissingInstances(walk, turn, holdings, peers, catchUp,
+                directory -> StoreCopy.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
+                () -> retention.knowsLimits() && walk.log().isMember()
+                        && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
+        instances.openRemnants(settings.directory());
+        repairer.add(instances);
+        scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
+                turn, repairer, walk.scheduler());
+        repairer.add(scrubber);
+    }
+
+    /** Takes each change of the store's holes, whoever has met them; null if none is left. */
+    void onDamage(@Nullable StoreDamage damage) {
+        InstanceRanges before = holes;
+        holes = StoreDamage.holesOf(damage);
+        if (damage == null) {
+            logger.info("The store has no holes any more");
+        } else if (!holes.minus(before).isEmpty()) {
+            logger.error("In this learner's store, {}. The learner goes on, and takes those instances from another"
+                    + " learner if one has them", damage.text());
+            Objects.requireNonNull(scrubber).onDamage();
+            Stream.of(Subject.STORE, Subject.HOLDINGS, Subject.INSTANCES, Subject.SCRUB).forEach(repairer::hurry);
+        }
+    }
+
+    /** Returns what this learner and the others hold. */
+    public PeerHoldings holdings() {
+        return holdings;
+    }
+
+    /** Returns what fills the store; null for a learner in memory. */
+    public @Nullable MissingInstances instances() {
+        return instances;
+    }
+
+    /** Returns what checks the store; null for a learner in memory. */
+    public @Nullable Scrubber scrubber() {
+        return scrubber;
+    }
+
+    StoreTurn turn() {
+        return turn;
+    }
+
+    ErasureWalk walk() {
+        return walk;
+    }
+
+    /** See {@link MissingInstances#erasedInRemnants}. */
+    long erasedInRemnants() {
+        return instances == null ? Long.MAX_VALUE : instances.erasedInRemnants();
+    }
+
+    void stop() {
+        repairer.stop();
+        if (instances != null) {
+            instances.close();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.synod.node.learner.repair;
+
+import io.synod.erasure.ErasureSpan;
+import io.synod.learner.output.Delivered;
+import io.synod.learner.view.CatchUpProgress;
+import io.synod.node.learner.peer.CatchUpClient;
+import io.synod.node.learner.record.LogPart;
+import io.synod.node.learner.storage.StoreCopy;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.repair.HealingStep;
+import io.synod.retention.Holding;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Gives a learner what it lacks from a {@link StoreCopy}: holes, the beginning of the log, and the instances that it
+ * waits for at the end. One thread at a time may take from it.
+ */
+final class CopySource {
+
+    /** Finds the erasures after an instance that the learner has not delivered yet. */
+    @FunctionalInterface
+    interface LaterErasures {
+        List<LogEntry.Erasure> after(long instance) throws IOException;
+    }
+
+    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final int PART_INSTANCES = 1_024;
+
+    private final Path directory;
+    private final StoreCopy copy;
+    private final Healer healer;
+    private final ErasureWalk learner;
+    private final CatchUpClient catchUp;
+    private final LaterErasures later;
+    private boolean hasHidden;
+
+    CopySource(Path directory, StoreCopy copy, Healer healer, ErasureWalk learner, CatchUpClient catchUp,
+            LaterErasures later) {
+        this.directory = directory;
+        this.copy = copy;
+        this.healer = healer;
+        this.learner = learner;
+        this.catchUp = catchUp;
+        this.later = later;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    StoreCopy copy() {
+        return copy;
+    }
+
+    /** Takes one part, and returns false if the copy has nothing for the learner now. */
+    boolean take() throws IOException, InterruptedException {
+        Holding before = copy.holding();
+        HealingStep step = healer.next(before);
+        // A hole that was found in the copy changes the next step, so that counts as progress too.
+        return step == null ? continueLog()
+                : healer.take(step, directory.toString(), copy::read) || !copy.holding().equals(before);
+    }
+
+    private boolean continueLog() throws IOException, InterruptedException {
+        CatchUpProgress progress = learner.loop().call((now, effects) -> learner.learner().progress(), LOOP_NANOS_MAX);
+        List<Bytes> batches = new ArrayList<>();
+        long bytes = 0;
+        while (progress.accepted() && bytes < LogPart.BYTES_MAX && batches.size() < PART_INSTANCES) {
+            Delivered next = copy.read(progress.next() + batches.size());
+            if (next == null) {
+                break;
+            }
+            batches.add(next.batch());
+            bytes += next.batch().length();
+        }
+        if (!batches.isEmpty()) {
+            hideLaterErasures();
+            catchUp.learn(learner.log().logId(), progress.next(), batches);
+        }
+        return !batches.isEmpty();
+    }
+
+    /** The learner carries these erasures out when it reaches them, and no reader may get their values until then. */
+    private void hideLaterErasures() throws IOException {
+        if (!hasHidden) {
+            List<LogEntry.Erasure> erasures = later.after(copy.erasedThrough());
+            hasHidden = learner.loop().call((now, effects) -> {
+                learner.log().erasures().hide(erasures);
+                learner.log().forgetCachedStreams();
+                return true;
+            }, LOOP_NANOS_MAX);
+        }
+    }
+
+    /** Returns the erasures in the copy's instances after one. */
+    List<LogEntry.Erasure> erasuresAfter(long instance) {
+        List<LogEntry.Erasure> erasures = new ArrayList<>();
+        Holding held = copy.holding();
+        for (long at = Math.max(instance + 1, held.first()); at <= held.last(); at++) {
+            Delivered delivered = copy.read(at);
+            if (delivered != null) {
+                erasures.addAll(ErasureSpan.of(at - 1, at, delivered.batch()).erasures());
+            }
+        }
+        return erasures;
+    }
+}

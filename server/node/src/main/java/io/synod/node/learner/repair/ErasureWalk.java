@@ -1,0 +1,134 @@
+package io.synod.node.learner.repair;
+
+import io.synod.erasure.ErasurePass;
+import io.synod.erasure.ErasureSpan;
+import io.synod.erasure.Erasures;
+import io.synod.learner.Learner;
+import io.synod.learner.output.Delivered;
+import io.synod.node.learner.index.StreamCopies;
+import io.synod.node.learner.index.StreamEnd;
+import io.synod.node.learner.index.StreamIndex;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.record.LogPart;
+import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.storage.KeptErasures;
+import io.synod.node.learner.storage.StoreHealing;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.retention.Census;
+import io.synod.runtime.loop.Loop;
+import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a learner's log for an {@link ErasurePass}, and takes erased values out of instances that come from another
+ * store (rule E12). Only the thread that has the {@link StoreTurn} may call it.
+ *
+ * @param healing null for a learner in memory
+ * @param census supplies the copies among the members
+ */
+public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, KeptErasures record,
+        @Nullable StoreHealing healing, Supplier<Census> census, Scheduler scheduler) {
+
+    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration POLL = Duration.ofMillis(1);
+    private static final int SPANS_A_PAGE = 10_000;
+
+    /** The last delivered instance, and the values that wait for their turn there. */
+    public record Horizon(long instance, List<LogEntry.Values> buffered) {}
+
+    /** Returns the present horizon, once the log has it. */
+    public Horizon horizon() throws InterruptedException {
+        Horizon horizon = loop.call((now, effects) -> new Horizon(learner.logState().position(),
+                learner.logState().bufferedValues()), LOOP_NANOS_MAX);
+        while (log.last() < horizon.instance) {
+            scheduler.sleep(POLL);
+        }
+        return horizon;
+    }
+
+    /**
+     * Returns an instance as it is stored; null if it is cut, or is a hole of which no file has any bytes.
+     *
+     * @throws IOException if the pass must wait, as for a hole that may say which earlier copies are still needed
+     */
+    public @Nullable Delivered read(long instance, Erasures erasures) throws IOException, InterruptedException {
+        try {
+            Delivered stored = log.unmasked(instance);
+            if (stored == null && instance >= log.first()) {
+                throw new IOException("instance " + instance + " cannot be read, since the store is closed");
+            }
+            return stored;
+        } catch (RecordDamagedException e) {
+            if (healing == null || erasures.maySpareAt(instance) && !census.get().lost().contains(instance)) {
+                throw new IOException("instance " + instance + " must be healed first", e);
+            }
+            return healing.readOrDrop(instance);
+        }
+    }
+
+    /**
+     * Returns the instances of a part as they are after all erasures that this learner has delivered.
+     *
+     * @throws IOException if some of those erasures are not known
+     */
+    List<Delivered> cleaned(LogPart part) throws IOException, InterruptedException {
+        // An erasure that is delivered later gets a pass of its own, which needs the turn.
+        if (!log.erasures().hasAnyFrom(part.erasedThrough() + 1)) {
+            return part.instances();
+        }
+        Horizon horizon = horizon();
+        Erasures erasures = since(part, horizon.instance);
+        ErasurePass pass = new ErasurePass(erasures, horizon.instance, horizon.buffered);
+        // Only later instances say whether a copy is needed that its own instance does not deliver.
+        StreamCopies later = index.copiesOf(part.instances().stream()
+                .flatMap(one -> StreamCopies.undeliveredIn(one).stream()).filter(erasures.streams()::contains)
+                .distinct().toList(), horizon.instance);
+        for (long at = later.previous(); at > part.instances().getLast().instance(); at = later.previous()) {
+            Delivered stored = read(at, erasures);
+            if (stored != null) {
+                var unused = pass.visit(stored);
+            }
+        }
+        List<Delivered> cleaned = new ArrayList<>();
+        for (Delivered fetched : part.instances().reversed()) {
+            cleaned.add(Objects.requireNonNullElse(pass.visit(fetched), fetched));
+        }
+        return cleaned.reversed();
+    }
+
+    /** Returns those erasures of a part's streams that its source has not carried out. */
+    private Erasures since(LogPart part, long horizon) throws IOException {
+        if (record.gaps().stream().anyMatch(gap -> gap.through() > part.erasedThrough())) {
+            throw new IOException("the source has carried out erasures only up to instance " + part.erasedThrough()
+                    + ", and this learner's list of the later ones has a gap, so erased values could come back");
+        }
+        Set<Bytes> streams = streamsIn(part);
+        Erasures erasures = log.erasures().upTo(0);
+        for (long after = part.erasedThrough(); after < horizon;) {
+            List<ErasureSpan> spans = record.spans(after, horizon, SPANS_A_PAGE);
+            spans.stream().filter(span -> span.instance() <= horizon).flatMap(span -> span.erasures().stream())
+                    .filter(erasure -> streams.contains(erasure.stream())).forEach(erasures::add);
+            after = spans.isEmpty() ? horizon : spans.getLast().instance();
+        }
+        return erasures;
+    }
+
+    private static Set<Bytes> streamsIn(LogPart part) {
+        Set<Bytes> streams = new HashSet<>();
+        for (Delivered delivered : part.instances()) {
+            streams.addAll(StreamEnd.allIn(delivered).keySet());
+            streams.addAll(StreamCopies.undeliveredIn(delivered));
+        }
+        return streams;
+    }
+}

@@ -1,0 +1,103 @@
+package io.synod.node.learner.repair;
+
+import io.synod.learner.setup.LearnerSettings;
+import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
+import io.synod.node.learner.record.LogPart;
+import io.synod.node.learner.storage.StoreHealing;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.InstanceRanges.Range;
+import io.synod.repair.HealingStep;
+import io.synod.retention.Holding;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the {@linkplain HealingStep steps} that make a learner's stored log whole (rule K9). Thread-safe. */
+final class Healer {
+
+    /** Reads the end of a range at a source. */
+    @FunctionalInterface
+    interface Source {
+        LogPart read(Range range, long bytesMax) throws IOException;
+    }
+
+    private static final Logger logger = Logger.of(Healer.class);
+
+    private final StoreHealing store;
+    private final StoreTurn turn;
+    private final ErasureWalk erasures;
+    private final PeerHoldings holdings;
+    private final BooleanSupplier mayGrow;
+    private final LearnerSettings.Storing storing;
+    private final AtomicLong instances = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
+    /** Only the thread that has the turn uses it. */
+    private final ProgressLog growing;
+
+    /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
+    Healer(StoreHealing store, StoreTurn turn, ErasureWalk erasures, PeerHoldings holdings, BooleanSupplier mayGrow) {
+        this.store = store;
+        this.turn = turn;
+        this.erasures = erasures;
+        this.holdings = holdings;
+        this.mayGrow = mayGrow;
+        this.storing = erasures.learner().storing();
+        this.growing = new ProgressLog(logger, erasures.scheduler()::nanoTime);
+    }
+
+    /** Returns what a source can do for the store now; null for nothing. */
+    @Nullable
+    HealingStep next(Holding source) {
+        Holding own = holdings.own();
+        if (erasures.log().isSuspect() || own.holes().isEmpty() && !own.wantsEarlier()) {
+            return null;
+        }
+        // A step is no longer than the distance of two snapshots, so retention does not drop it again at once.
+        return HealingStep.next(own, own.first() > source.first() && mayGrow.getAsBoolean(), source,
+                holdings.census().readable(), storing.snapshotInstances());
+    }
+
+    /** Carries out a step, and returns whether the store has changed. */
+    boolean take(HealingStep step, String name, Source source) throws IOException, InterruptedException {
+        LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
+        bytes.addAndGet(part.bytes());
+        return turn.take(() -> {
+            boolean isEarlier = step.range().last() < holdings.own().first();
+            if (isEarlier) {
+                erasures.index().onGrowing();
+            }
+            boolean isStored = step.isHole() ? store.prependHole(step.range())
+                    : !part.instances().isEmpty() && store.fill(erasures.cleaned(part));
+            if (isStored) {
+                erasures.log().forgetCachedStreams();
+                instances.addAndGet(part.instances().size());
+                report(InstanceRanges.of(step.range().last() - part.instances().size() + 1, step.range().last()), name,
+                        isEarlier);
+            }
+            return isStored;
+        });
+    }
+
+    private void report(InstanceRanges taken, String source, boolean isEarlier) {
+        Holding own = holdings.own();
+        if (!isEarlier) {
+            logger.info("Has healed {} from {}", taken.inWords(), source);
+        } else if (own.wantsEarlier()) {
+            growing.report("Takes the beginning of the log from {}, and has come back to instance {}", source,
+                    own.first());
+        } else {
+            logger.info("Has taken the beginning of the log from {}, and {}", source, own.inWords());
+        }
+    }
+
+    long healedInstances() {
+        return instances.get();
+    }
+
+    long fetchedBytes() {
+        return bytes.get();
+    }
+}

@@ -1,0 +1,77 @@
+package io.synod.node.learner.repair;
+
+import io.synod.erasure.ErasureRecord.Gap;
+import io.synod.erasure.ErasureSpan;
+import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerSnapshot;
+import io.synod.learner.state.LogState;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.storage.KeptErasures;
+import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.problem.ProblemException;
+import io.synod.protocol.Bytes;
+import io.synod.repair.RepairSchedule.Subject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Fills the gaps in a learner's record of erasures, from its own log and from the other learners (rule E10). */
+public record MissingErasures(KeptErasures record, DeliveredLog log, LearnerStore store, PeerCalls calls)
+        implements Need {
+
+    @Override
+    public Subject subject() {
+        return Subject.ERASURES;
+    }
+
+    @Override
+    public List<String> sources(PeerAddresses peers) {
+        return record.gaps().isEmpty() ? List.of() : Need.ownAnd(log.hasFormerName() ? List.of() : peers.all());
+    }
+
+    @Override
+    public boolean take(String source) throws IOException {
+        Set<Long> snapshots = Set.copyOf(store.snapshots());
+        try {
+            for (Gap gap : record.gaps()) {
+                if (source.equals(OWN)) {
+                    ErasureSpan.search(gap, instance -> snapshots.contains(instance) ? lastErasure(instance) : instance,
+                            this::batch, record::add);
+                } else {
+                    calls.at(source).forEachErasure(log.logId(), gap, record::add);
+                }
+            }
+        } finally {
+            if (isRunning()) {
+                record.save();
+            }
+        }
+        return false;
+    }
+
+    private static boolean isRunning() {
+        return !Thread.currentThread().isInterrupted();
+    }
+
+    private long lastErasure(long instance) {
+        try {
+            LearnerSnapshot snapshot = isRunning() ? store.snapshotAtOrBelow(instance) : null;
+            return snapshot == null || snapshot.instance() != instance ? instance : LogState.of(snapshot).lastErasure();
+        } catch (RecordDamagedException | ProblemException e) {
+            return instance;
+        }
+    }
+
+    private @Nullable Bytes batch(long instance) {
+        try {
+            Delivered delivered = isRunning() ? log.unmasked(instance) : null;
+            return delivered == null ? null : delivered.batch();
+        } catch (RecordDamagedException | ProblemException e) {
+            return null;
+        }
+    }
+}

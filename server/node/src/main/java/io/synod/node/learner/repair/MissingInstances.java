@@ -1,0 +1,207 @@
+package io.synod.node.learner.repair;
+
+import io.synod.erasure.ErasureRecord;
+import io.synod.logging.Logger;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.peer.CatchUpClient;
+import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.storage.Remnants;
+import io.synod.node.learner.storage.StoreCopy;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.repair.HealingStep;
+import io.synod.repair.RepairSchedule.Subject;
+import io.synod.retention.Holding;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Fills the holes and the beginning of a learner's stored log: from its memory, from its {@link Remnants}, from the
+ * other learners, and from the copies that an operator names. Thread-safe.
+ */
+public final class MissingInstances implements Need {
+
+    /** Opens a copy of a store for this learner. */
+    @FunctionalInterface
+    public interface Opener {
+        StoreCopy open(Path directory) throws IOException;
+    }
+
+    /**
+     * What has come of filling from a copy.
+     *
+     * @param offered what the copy has of this log, as far as it was read
+     * @param gained the instances of the copy that the learner has now, and lacked before
+     * @param hasMore whether the time was over while the copy still had something for the learner
+     */
+    public record Filled(InstanceRanges offered, InstanceRanges gained, boolean hasMore) {}
+
+    private static final Logger logger = Logger.of(MissingInstances.class);
+
+    private final ErasureWalk learner;
+    private final DeliveredLog log;
+    private final PeerHoldings holdings;
+    private final PeerCalls calls;
+    private final CatchUpClient catchUp;
+    private final Opener opener;
+    private final Healer healer;
+    private final Map<String, CopySource> remnants = new ConcurrentSkipListMap<>();
+
+    /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
+    public MissingInstances(ErasureWalk learner, StoreTurn turn, PeerHoldings holdings, PeerCalls calls,
+            CatchUpClient catchUp, Opener opener, BooleanSupplier mayGrow) {
+        this.learner = learner;
+        this.log = learner.log();
+        this.holdings = holdings;
+        this.calls = calls;
+        this.catchUp = catchUp;
+        this.opener = opener;
+        this.healer = new Healer(Objects.requireNonNull(learner.healing()), turn, learner, holdings, mayGrow);
+    }
+
+    /** Opens the remnants in the learner's data directory, before the start. */
+    public void openRemnants(Path directory) throws IOException {
+        for (Path remnant : Remnants.in(directory)) {
+            try {
+                remnants.put(remnant.toString(), new CopySource(remnant, opener.open(remnant), healer, learner, catchUp,
+                        this::erasuresInRemnants));
+            } catch (IOException e) {
+                setAside(remnant, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    @Override
+    public Subject subject() {
+        return Subject.INSTANCES;
+    }
+
+    @Override
+    public List<String> sources(PeerAddresses peers) {
+        Stream<String> useful = offers().entrySet().stream().filter(offer -> healer.next(offer.getValue()) != null)
+                .map(Map.Entry::getKey);
+        return Stream.concat(remnants.keySet().stream(), useful).toList();
+    }
+
+    private Map<String, Holding> offers() {
+        Map<String, Holding> offers = new LinkedHashMap<>();
+        offers.put(OWN, Holding.inMemory(Math.max(log.firstInMemory(), log.firstKept()), log.last()));
+        offers.putAll(holdings.answered());
+        return offers;
+    }
+
+    @Override
+    public boolean take(String source) throws IOException, InterruptedException {
+        CopySource remnant = remnants.get(source);
+        if (remnant != null) {
+            return remnant.take() || dropIfSpent(remnant);
+        }
+        Holding offered = offers().get(source);
+        HealingStep step = offered == null ? null : healer.next(offered);
+        return step != null && healer.take(step, source, source.equals(OWN) ? log::part
+                : (range, bytesMax) -> calls.at(source).records(log.logId(), range, bytesMax));
+    }
+
+    /** A remnant goes when the store has all of it that the learner is meant to keep. */
+    private boolean dropIfSpent(CopySource remnant) throws IOException {
+        Holding own = holdings.own();
+        long unwanted = Math.max(own.wantsEarlier() ? 0 : own.first() - 1,
+                Math.min(own.first() - 1, own.lack().givenUpThrough()));
+        if (!remnant.copy().holding().sound().minus(own.sound()).above(unwanted).isEmpty()) {
+            return false;
+        }
+        remnant.copy().close();
+        if (remnant.copy().hasOtherInstances()) {
+            setAside(remnant.directory(), "it has instances of a former log that this log did not take over");
+        } else {
+            Remnants.delete(remnant.directory());
+            logger.info("The store has all that {} had, which is deleted now", remnant.directory());
+        }
+        remnants.remove(remnant.directory().toString());
+        return true;
+    }
+
+    private static void setAside(Path remnant, String why) throws IOException {
+        Path aside = remnant.resolveSibling("set-aside-" + remnant.getFileName());
+        StoreFiles.move(remnant, aside);
+        logger.warn("A former state of the store stays in {}, since {}. No erasure reaches it, so delete it when nobody"
+                + " needs it", aside, why);
+    }
+
+    /** Returns the instance up to which all erasures are carried out in the remnants. */
+    public long erasedInRemnants() {
+        return remnants.values().stream().mapToLong(one -> one.copy().erasedThrough()).min().orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Takes what the learner lacks from a backup or a set-aside store, on the caller's thread.
+     *
+     * @param time after this time no further part is begun; another call goes on
+     * @throws IOException if the directory has no store of this log, or could bring back erased values
+     */
+    public Filled fillFrom(Path directory, Duration time) throws IOException, InterruptedException {
+        InstanceRanges before = had();
+        long endNanos = calls.scheduler().nanoTime() + time.toNanos();
+        try (StoreCopy copy = opener.open(directory)) {
+            CopySource source = new CopySource(directory, copy, healer, learner, catchUp, this::erasuresElsewhere);
+            boolean hasMore;
+            do {
+                hasMore = source.take();
+            } while (hasMore && calls.scheduler().nanoTime() - endNanos < 0);
+            InstanceRanges offered = copy.holding().sound();
+            return new Filled(offered, had().minus(before).intersection(offered), hasMore);
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private InstanceRanges had() {
+        return InstanceRanges.of(log.firstKept(), log.last()).minus(holdings.own().holes());
+    }
+
+    private List<LogEntry.Erasure> erasuresInRemnants(long after) {
+        return remnants.values().stream().flatMap(one -> one.erasuresAfter(Math.max(after, log.last())).stream())
+                .toList();
+    }
+
+    private List<LogEntry.Erasure> erasuresElsewhere(long after) throws IOException {
+        List<LogEntry.Erasure> erasures = new ArrayList<>(erasuresInRemnants(after));
+        for (URI peer : calls.addresses().get().members()) {
+            try {
+                calls.at(peer).forEachErasure(log.logId(), new ErasureRecord.Gap(after, Long.MAX_VALUE),
+                        span -> erasures.addAll(span.erasures()));
+            } catch (IOException e) {
+                throw new IOException(peer + " must say what was erased since the copy was made: " + e, e);
+            }
+        }
+        return erasures;
+    }
+
+    /** Returns how many instances were put back into the store since the start. */
+    public long healedInstances() {
+        return healer.healedInstances();
+    }
+
+    /** Returns how many bytes were fetched for that. */
+    public long fetchedBytes() {
+        return healer.fetchedBytes();
+    }
+
+    /** Closes the remnants. */
+    public void close() {
+        remnants.values().forEach(remnant -> remnant.copy().close());
+    }
+}

@@ -1,0 +1,104 @@
+package io.synod.node.learner.repair;
+
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.peer.HeldLog;
+import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.peer.PeerSource;
+import io.synod.repair.RepairSchedule.Subject;
+import io.synod.retention.Census;
+import io.synod.retention.Holding;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the other learners what they hold, every few seconds, and remembers their last answers. Thread-safe. */
+public final class PeerHoldings implements Need {
+
+    private enum Reply {
+        GIVEN, SILENT, TOO_OLD
+    }
+
+    /** @param held the last holding that the peer has given; null if it never has */
+    private record Heard(Reply reply, @Nullable HeldLog held) {}
+
+    private final Supplier<HeldLog> own;
+    private final DeliveredLog log;
+    private final PeerCalls calls;
+    private final Supplier<List<Integer>> members;
+    private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
+
+    /** @param members supplies the ids of the newest membership's learners */
+    public PeerHoldings(Supplier<HeldLog> own, DeliveredLog log, PeerCalls calls, Supplier<List<Integer>> members) {
+        this.own = own;
+        this.log = log;
+        this.calls = calls;
+        this.members = members;
+    }
+
+    @Override
+    public Subject subject() {
+        return Subject.HOLDINGS;
+    }
+
+    @Override
+    public List<String> sources(PeerAddresses peers) {
+        List<String> all = log.logId().isKnown() ? Need.named(peers.all()) : List.of();
+        heard.keySet().retainAll(all);
+        return all;
+    }
+
+    @Override
+    public boolean take(String source) throws IOException {
+        try {
+            heard.put(source, new Heard(Reply.GIVEN, calls.at(source).held(log.logId())));
+            return false;
+        } catch (IOException e) {
+            Reply reply = e instanceof PeerSource.GoneException ? Reply.TOO_OLD : Reply.SILENT;
+            heard.compute(source, (peer, last) -> new Heard(reply, last == null ? null : last.held));
+            throw e;
+        }
+    }
+
+    /** Returns what this learner holds now. */
+    public Holding own() {
+        return own.get().holding();
+    }
+
+    /** Returns what the peers hold that have answered their last call, by address. Some may have been removed. */
+    public Map<String, Holding> answered() {
+        Map<String, Holding> answered = new LinkedHashMap<>();
+        heard.forEach((peer, last) -> {
+            if (last.reply == Reply.GIVEN && last.held != null) {
+                answered.put(peer, last.held.holding());
+            }
+        });
+        return answered;
+    }
+
+    /** Returns the copies among the members. What it says of other learners may be a few seconds old. */
+    public Census census() {
+        // Configured addresses may name this learner too, and may leave members out.
+        Map<Integer, Holding> holdings = new TreeMap<>();
+        int silent = 0;
+        for (String peer : Need.named(calls.addresses().get().members())) {
+            Heard last = heard.get(peer);
+            if (last != null && last.reply == Reply.GIVEN && last.held != null) {
+                holdings.put(last.held.learner(), last.held.holding());
+            } else if (last != null && last.reply == Reply.SILENT) {
+                silent += (last.held == null ? own() : last.held.holding()).hasDisk() ? 1 : 0;
+            }
+        }
+        HeldLog held = own.get();
+        holdings.put(held.learner(), held.holding());
+        List<Integer> ids = members.get();
+        holdings.keySet().retainAll(ids);
+        int others = ids.size() - holdings.size();
+        return new Census(List.copyOf(holdings.values()), Math.min(silent, others), Math.max(0, others - silent));
+    }
+}
