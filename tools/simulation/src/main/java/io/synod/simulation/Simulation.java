@@ -85,6 +85,7 @@ public final class Simulation {
             if (isSettled) {
                 await("the connections", cluster.workload().probeConnections(), TIMEOUT_NANOS, () -> 0);
                 await("the owners of a consumer", cluster.workload().probeOwners(), 2 * TIMEOUT_NANOS, () -> 0);
+                await("the history", cluster.liveness()::lackedHistory, TIMEOUT_NANOS, () -> 0);
                 await("the last erasure", cluster.completion()::obstacle);
                 for (LastConsumer consumer : cluster.workload().startLastConsumers()) {
                     await("a consumer's results", consumer::obstacle, 2 * TIMEOUT_NANOS, consumer::progress);

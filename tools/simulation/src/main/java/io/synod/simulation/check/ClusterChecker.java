@@ -4,6 +4,7 @@ import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
@@ -291,9 +292,19 @@ public final class ClusterChecker {
         }
     }
 
-    /** A learner finds an instance of its store damaged. */
-    public void learnerDamaged(int learner, long instance) {
-        learners.get(learner).damage(instance);
+    /** A learner is told of holes in its store. */
+    public void learnerDamaged(int learner, InstanceRanges holes) {
+        learners.get(learner).damage(holes);
+    }
+
+    /** A learner's store knows of no other holes than these any more. */
+    public void learnerHealed(int learner, InstanceRanges left) {
+        learners.get(learner).healAllBut(left);
+    }
+
+    /** A learner starts with an instance up to which an operator has given its holes up; 0 for none. */
+    public void learnerGaveUp(int learner, long through) {
+        learners.get(learner).passHoles(Math.max(through, dropped));
     }
 
     /** The last instance that a learner has delivered. */
@@ -446,6 +457,7 @@ public final class ClusterChecker {
             case AcceptorBeacon state -> {
                 checkWatermark(from, state.watermark());
                 dropped = Math.max(dropped, state.trimPoint());
+                learners.trimmed(dropped);
             }
             case LearnerRegistered ok -> checkWatermark(from, ok.watermark());
             case Report report -> learners.sent(from, report, formation.log());

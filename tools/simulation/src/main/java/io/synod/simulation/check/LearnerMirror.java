@@ -3,6 +3,7 @@ package io.synod.simulation.check;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.reference.LogMirror;
@@ -18,7 +19,9 @@ final class LearnerMirror {
     private long recorded;
     private long stored;
     private long storedBefore;
-    private long sound = Long.MAX_VALUE;
+    private InstanceRanges holes = InstanceRanges.NONE;
+    /** Holes up to this instance are trimmed or given up, so they need not lower a report (rule S9). */
+    private long passed;
     private boolean hasStore;
     private boolean stopped;
     private boolean elsewhere;
@@ -46,7 +49,8 @@ final class LearnerMirror {
      * recorded.
      */
     long durable() {
-        return hasStore ? Math.min(stored, sound) : recorded;
+        InstanceRanges open = holes.isEmpty() ? holes : holes.above(passed);
+        return open.isEmpty() ? highestDurable() : Math.min(stored, open.first() - 1);
     }
 
     /** The highest that {@link #durable()} has been since the learner started. */
@@ -64,9 +68,19 @@ final class LearnerMirror {
         storedBefore = durableEver();
     }
 
-    /** It finds an instance of its store damaged: from there on nothing counts as durable until it starts again. */
-    void damage(long instance) {
-        sound = Math.min(sound, instance - 1);
+    /** It is told of holes in its store. Nothing counts as durable from there on, until they are closed or passed. */
+    void damage(InstanceRanges found) {
+        storedBefore = durableEver();
+        holes = holes.union(found);
+    }
+
+    /** All but some holes are filled or cut. */
+    void healAllBut(InstanceRanges left) {
+        holes = holes.intersection(left);
+    }
+
+    void passHoles(long through) {
+        passed = Math.max(passed, through);
     }
 
     /** Whether it has stopped for good. */
@@ -81,7 +95,8 @@ final class LearnerMirror {
         recorded = recovered;
         stored = recovered;
         hasStore = durable;
-        sound = Long.MAX_VALUE;
+        holes = InstanceRanges.NONE;
+        passed = 0;
         stopped = false;
         elsewhere = false;
         failed = false;

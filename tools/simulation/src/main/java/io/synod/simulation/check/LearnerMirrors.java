@@ -54,6 +54,11 @@ final class LearnerMirrors {
         return mirrors.stream().filter(mirror -> mirror.durableEver() >= instance).count();
     }
 
+    /** A beacon says that an acceptor has trimmed up to an instance. */
+    void trimmed(long through) {
+        mirrors.forEach(mirror -> mirror.passHoles(through));
+    }
+
     /** All acceptors have lost the log. */
     void loseLog() {
         hashes.clear();

@@ -197,6 +197,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         this.completion =
                 new CompletionCheck(this, acceptorStores, !options.cluster().learnerMemory(), checks, faults.erasures);
         listeners.addAll(List.of(handOvers, hangs, recoveries, survivors, formerMembers, completion, erasures,
+                new LossOperator(events, this, trace),
                 new AcceptorPurges(events, random.fork("purges"), this, acceptorStores, trace)));
     }
 
@@ -590,7 +591,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     }
 
     /**
-     * An operator stops a node whose learner's store is damaged, has failed or is of another log, and replaces that
+     * An operator stops a node whose learner's store has failed or is of another log, and replaces that
      * store.
      */
     private void replaceLearnerStore(Host host) {

@@ -263,6 +263,11 @@ public final class LivenessCheck {
         return unaware == null ? survivors.obstacle() : unaware;
     }
 
+    /** Which member lacks a part of the history that it could have; null if none does. */
+    public @Nullable String lackedHistory() {
+        return learnerStores.lackedHistory();
+    }
+
     /** Which learner that works has not delivered an instance yet; null if all have. */
     @Nullable
     String learnerBehind(long instance) {

@@ -259,11 +259,11 @@ final class Recoveries implements ClusterListener {
         return among.stream().filter(chosen::contains).toList();
     }
 
-    /** The learners among the members that answer, and have some of the present log in a store that is well. */
+    /** The learners among the members that answer, and have some of the present log in a store that is whole. */
     private List<Host> sources() {
         return members().stream()
                 .filter(host -> Cluster.isLearner(host) && host.isUp() && !host.isHung() && !host.node().isFailed()
-                        && stores.isWell(host.id()) && stores.held(host.id()) > 0 && !checker.isElsewhere(host.id())
+                        && stores.isWhole(host.id()) && stores.held(host.id()) > 0 && !checker.isElsewhere(host.id())
                         && !checker.isLeftBehind(host.id()))
                 .toList();
     }

@@ -7,7 +7,9 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.storage.Remnants;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.simulation.random.SeededRandom;
@@ -23,9 +25,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +49,8 @@ public final class LearnerDisk {
     private final NavigableMap<byte[], byte[]> index = SimulatedIndexEngine.newRecords();
     /** The checkpoints in which a bit has flipped. Nobody knows that until they are read. */
     private final Set<Checkpoint> damagedCheckpoints = new HashSet<>();
-    private boolean isDamaged;
+    /** The tables of the remnants that the last start has found or made, by directory. */
+    private final Map<Path, LogFiles> remnants = new TreeMap<>();
     private boolean hasFailed;
     private boolean isFull;
 
@@ -114,6 +119,8 @@ public final class LearnerDisk {
     /** Fills an empty disk with some instances of a log that no cluster of this run has. */
     public void fillWith(LogId other, long instances) {
         table().logId = other;
+        table().last = instances;
+        table().readable.set(1, Math.toIntExact(instances + 1));
         for (long instance = 1; instance <= instances; instance++) {
             table().instances.put(instance, LogRecords.record(new Delivered(instance, Bytes.EMPTY, List.of())));
         }
@@ -144,13 +151,29 @@ public final class LearnerDisk {
 
     /** Flips a bit in the record of a stored instance. */
     public void damage(long instance) {
-        table().damaged.add(instance);
-        isDamaged = true;
+        table().readable.clear(Math.toIntExact(instance));
     }
 
-    /** Whether a bit has ever flipped in the store. */
+    /** Looks for remnants, which only a start makes. */
+    public void findRemnants() {
+        for (Path remnant : read(() -> Remnants.in(directory))) {
+            remnants.put(remnant, read(() -> tableIn(remnant.resolve(BackupLayout.STORE).resolve(ENGINE))));
+        }
+    }
+
+    /** The instances that can be read in the store or in a remnant. */
+    public InstanceRanges sound() {
+        remnants.keySet().removeIf(Files::notExists);
+        return remnants.values().stream().map(LogFiles::sound).reduce(table().sound(), InstanceRanges::union);
+    }
+
+    public boolean hasRemnant() {
+        return remnants.keySet().stream().anyMatch(Files::exists);
+    }
+
+    /** Whether the store has damage that is not healed yet. */
     public boolean isDamaged() {
-        return isDamaged;
+        return !table().holes().isEmpty() || table().hasDamagedSnapshot() || hasRemnant();
     }
 
     /** Flips a bit at the end of one of the checkpoints, and returns that checkpoint; null if there is none. */

@@ -21,13 +21,12 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
 
 /** A learner's table. Writes take time, and a crash leaves the whole of the commit in progress or nothing of it. */
 final class SimulatedLogTable implements LogTable {
 
     private static final byte[] NONE = {};
-    private static final int FILE_INSTANCES = 256;
+    private static final int FILE_INSTANCES = 64;
     private static final String FLIPPED = "a bit has flipped";
     private static final long REWRITE_NANOS_MIN = 100_000;
     private static final long REWRITE_NANOS_MAX = 300_000_000;
@@ -60,6 +59,7 @@ final class SimulatedLogTable implements LogTable {
     public Loaded load() {
         NavigableMap<Long, Integer> lengths = new TreeMap<>();
         files.snapshots.forEach((instance, record) -> lengths.put(instance, record.length));
+        lengths.keySet().removeAll(files.damagedSnapshots);
         return new Loaded(files.commit, files.logId, files.first, files.last(), new TreeMap<>(files.marks), lengths,
                 new TreeMap<>(files.erasures));
     }
@@ -98,6 +98,7 @@ final class SimulatedLogTable implements LogTable {
                 appended.record(ByteBuffer.wrap(record)).get(0, record);
                 yield () -> {
                     files.logId = appended.logId();
+                    files.last = appended.instance();
                     put(new StoredRecord(false, appended.instance(), record));
                 };
             }
@@ -106,6 +107,7 @@ final class SimulatedLogTable implements LogTable {
                 firstAfterSkip = snapshot.instance() + 1;
                 yield () -> {
                     files.logId = snapshot.logId();
+                    files.last = snapshot.instance();
                     cut(snapshot.instance());
                     files.dropSnapshots(files.snapshots.headMap(snapshot.instance(), false));
                     put(snapshot, mark);
@@ -122,7 +124,7 @@ final class SimulatedLogTable implements LogTable {
                 files.marks.put(first - 1, mark);
             };
             case LogChange.Truncated(long last) -> () -> {
-                files.lastDropped = Math.min(files.lastDropped, last);
+                files.last = last;
                 files.dropInstances(files.instances.tailMap(last, false));
                 files.dropSnapshots(files.snapshots.tailMap(last, false));
                 files.marks.tailMap(last, false).clear();
@@ -149,6 +151,11 @@ final class SimulatedLogTable implements LogTable {
         if (former != null) {
             files.dead.add(new StoredRecord(record.isSnapshot(), record.instance(), former));
         }
+        if (record.isSnapshot()) {
+            files.damagedSnapshots.remove(record.instance());
+        } else {
+            files.readable.set(Math.toIntExact(record.instance()));
+        }
         observer.written(record);
     }
 
@@ -158,7 +165,7 @@ final class SimulatedLogTable implements LogTable {
 
     @Override
     public byte[] read(long instance) throws IOException {
-        if (files.damaged.contains(instance)) {
+        if (files.instances.containsKey(instance) && !files.readable.get(Math.toIntExact(instance))) {
             throw new IOException(FLIPPED);
         }
         return files.instances.getOrDefault(instance, NONE);
@@ -174,7 +181,10 @@ final class SimulatedLogTable implements LogTable {
     }
 
     @Override
-    public byte[] readSnapshot(long instance) {
+    public byte[] readSnapshot(long instance) throws IOException {
+        if (files.damagedSnapshots.contains(instance)) {
+            throw new IOException(FLIPPED);
+        }
         return files.snapshots.getOrDefault(instance, NONE);
     }
 
@@ -187,25 +197,24 @@ final class SimulatedLogTable implements LogTable {
     public Checked check(long instance) {
         long first = instance - (instance - 1) % FILE_INSTANCES;
         Range covered = new Range(first, Math.max(instance, Math.min(files.last(), first + FILE_INSTANCES - 1)));
-        InstanceRanges unreadable = new InstanceRanges(LongStream.rangeClosed(Math.max(first, files.first), covered.last())
-                .filter(at -> files.damaged.contains(at) || !files.instances.containsKey(at))
-                .mapToObj(at -> new Range(at, at)).toList());
+        InstanceRanges unreadable = files.holes().intersection(InstanceRanges.of(covered));
         return new Checked(covered, files.instances.subMap(first, covered.last() + 1).values().stream()
                 .mapToLong(record -> record.length).sum(), unreadable, unreadable.isEmpty() ? "" : FLIPPED);
     }
 
     @Override
     public long mendOtherFiles() {
+        files.snapshots.keySet().removeAll(files.damagedSnapshots);
+        files.damagedSnapshots.clear();
         return files.snapshots.values().stream().mapToLong(record -> record.length).sum();
     }
 
     @Override
     public void mend(Range instances) {
-        for (long instance : files.damaged.stream().filter(instances::contains).toList()) {
-            onUnreadable.accept(InstanceRanges.of(instance, instance), FLIPPED);
-            files.instances.remove(instance);
-            files.damaged.remove(instance);
-            files.lastDropped = Math.max(files.lastDropped, instance);
+        InstanceRanges unreadable = files.holes().intersection(InstanceRanges.of(instances));
+        if (!unreadable.isEmpty()) {
+            onUnreadable.accept(unreadable, FLIPPED);
+            unreadable.ranges().forEach(range -> files.instances.subMap(range.first(), range.last() + 1).clear());
         }
     }
 
@@ -213,6 +222,7 @@ final class SimulatedLogTable implements LogTable {
     public void fill(List<Delivered> instances) throws IOException, InterruptedException {
         mend(new Range(instances.getFirst().instance(), instances.getLast().instance()));
         work(random.logBetween(REWRITE_NANOS_MIN, REWRITE_NANOS_MAX));
+        instances.forEach(observer::filled);
         instances.forEach(one -> put(new StoredRecord(false, one.instance(), LogRecords.record(one))));
     }
 

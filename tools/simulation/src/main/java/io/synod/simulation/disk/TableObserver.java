@@ -1,5 +1,7 @@
 package io.synod.simulation.disk;
 
+import io.synod.learner.output.Delivered;
+
 /** Sees what happens in the table of a running learner. It is called in the middle of the product's code. */
 public interface TableObserver {
 
@@ -8,6 +10,9 @@ public interface TableObserver {
 
     /** A record has reached the files. */
     void written(LogFiles.StoredRecord record);
+
+    /** Healing is about to put an instance back. */
+    void filled(Delivered instance);
 
     /** An erasure has replaced a record. */
     void replaced(LogFiles.StoredRecord former, LogFiles.StoredRecord record);

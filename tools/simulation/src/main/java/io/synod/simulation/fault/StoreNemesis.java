@@ -120,7 +120,7 @@ public final class StoreNemesis {
     }
 
     private void startElsewhere(Host host) {
-        if (!stores.areAllWell() || !checker.isFormedEverywhere()) {
+        if (!stores.areAllWhole() || !checker.isFormedEverywhere()) {
             return;
         }
         trace.record(host + " is started on the learner's store of another log");

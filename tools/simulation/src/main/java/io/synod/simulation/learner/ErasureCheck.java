@@ -129,6 +129,13 @@ public final class ErasureCheck {
         }
     }
 
+    /** Healing stores an instance, which no pass for the erasures that are finished here will visit (rule E12). */
+    void filled(Host host, DeliveredLog log, Delivered instance) {
+        if (isInPresentLog(host)) {
+            mirror.compare(host + " writes back", instance, Math.min(log.last(), log.erasures().first() - 1));
+        }
+    }
+
     /** A record reaches a learner's table (rule E8). */
     void written(Host host, StoredRecord record) {
         mirror.erasedBytes().written(host, record.isSnapshot() ? "a snapshot" : "its store",

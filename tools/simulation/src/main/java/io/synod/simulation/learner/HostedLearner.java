@@ -12,6 +12,7 @@ import io.synod.node.learner.LearnerHost;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.Node;
 import io.synod.simulation.disk.Engines;
 import io.synod.simulation.disk.LearnerDisk;
@@ -39,6 +40,7 @@ public final class HostedLearner {
     private final Peers peers;
     private final LearnerPart part;
     private final Pages pages;
+    private final boolean beganEmpty;
     private final StoredCheckpoints checkpoints;
     /** How many tasks the loop had taken after the last step of any thread. */
     private long posted;
@@ -56,6 +58,7 @@ public final class HostedLearner {
         LearnerHost host = new LearnerHost(loop, node::memberships, peers::addresses, ServiceCalls.over(peers, null),
                 false, () -> null, node.settings().levels(), Logger.of(LearnerPart.class));
         this.part = LearnerDisk.read(() -> new LearnerPart(host, new LearnerPart.Recovered(learner, opened.storage())));
+        this.beganEmpty = part.store().stored() == 0;
         this.pages = new Pages(opened.life(), part.log(), around.erasureCheck());
         this.checkpoints = new StoredCheckpoints(around, opened, part);
         this.firstErasure = part.log().erasures().first();
@@ -80,7 +83,8 @@ public final class HostedLearner {
     /** Takes an output of the learner. */
     public void accept(LearnerOutput output) {
         if (output instanceof LearnerRestored(LearnerSnapshot snapshot) && learner.storing().durable()) {
-            around.skipCheck().skips(host(), log().last() + 1, snapshot.instance());
+            around.skipCheck().skips(host(), log().last() + 1, snapshot.instance(),
+                    beganEmpty || part.store().first() > log().last());
         }
         scheduler().inside(() -> part.outputs().accept(output));
         if (output instanceof Delivered instance) {
@@ -100,22 +104,28 @@ public final class HostedLearner {
         }
         if (!thread.name().equals(INDEX_THREAD)) {
             checkpoints.checkChanges();
+            around.copiesCheck().acted(host(), disk());
         }
         posted = loop.posted();
     }
 
     /** The store's thread has sent reports, which must have included the damage and the failure that it knew. */
     private void afterReports(@Nullable StoreDamage damage, boolean hasFailed) {
+        around.checker().learnerHealed(learner.id(), knownHoles());
         if (damage != null || hasFailed) {
             var _ = loop.execute((_, _) -> {
                 if (damage != null) {
-                    around.checker().learnerDamaged(learner.id(), damage.first());
+                    around.checker().learnerDamaged(learner.id(), damage.holes().intersection(knownHoles()));
                 }
                 if (hasFailed) {
                     around.checker().learnerBlocked(learner.id(), learner.delivered());
                 }
             });
         }
+    }
+
+    InstanceRanges knownHoles() {
+        return StoreDamage.holesOf(part.store().damage());
     }
 
     private void afterTask() {
@@ -129,7 +139,7 @@ public final class HostedLearner {
         }
         if (log().erasures().first() > firstErasure) {
             around.faults().erasures.passes++;
-            if (!disk().isDamaged()) {
+            if (disk().table().holes().isEmpty() && !disk().table().hasDamagedSnapshot() && knownHoles().isEmpty()) {
                 around.erasureCheck().replays(host(), log(), part.store());
             }
         }

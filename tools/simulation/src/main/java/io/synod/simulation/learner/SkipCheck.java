@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks that a learner with a disk skips only what retention has dropped or an operator has given up (rule K6). It
- * also plays that operator, who follows the advice in the status of a learner that has waited for seconds.
+ * Checks that a learner with a disk skips only what retention has dropped, what an operator has given up, or, if the
+ * learner is new, what no member has (rule K6). It also plays that operator, who follows the advice in the status of a
+ * learner that has waited for seconds.
  */
 public final class SkipCheck implements ClusterListener {
 
@@ -21,18 +22,18 @@ public final class SkipCheck implements ClusterListener {
 
     private final EventQueue events;
     private final LearnerHttp http;
+    private final CopiesCheck copies;
     private final Checks checks;
     private final Trace trace;
     /** By learner: the instance up to which the operator has given the log up, until the learner has skipped. */
     private final Map<Integer, Long> givenUp = new HashMap<>();
     /** By learner: the last instance that it had delivered when it was seen waiting. */
     private final Map<Integer, Long> waitedAt = new HashMap<>();
-    /** The highest instance that any learner has rightly dropped or skipped. */
-    private long dropped;
 
-    public SkipCheck(EventQueue events, LearnerHttp http, Checks checks, Trace trace) {
+    public SkipCheck(EventQueue events, LearnerHttp http, CopiesCheck copies, Checks checks, Trace trace) {
         this.events = events;
         this.http = http;
+        this.copies = copies;
         this.checks = checks;
         this.trace = trace;
     }
@@ -52,26 +53,32 @@ public final class SkipCheck implements ClusterListener {
         Long delivered = service.learner().delivered();
         if (advice.find() && delivered.equals(waitedAt.put(id, delivered))) {
             trace.record("the operator gives up what " + service.host() + " waits for: " + detail);
-            givenUp.put(id, Long.valueOf(advice.group(1)));
+            giveUp(id, Long.parseLong(advice.group(1)));
         }
     }
 
+    /** Sets a learner's {@code paxos.learner.skip-through}. For holes, that takes effect at its next start. */
+    public void giveUp(int learner, long through) {
+        givenUp.merge(learner, through, Math::max);
+        copies.release(learner, through);
+    }
+
     /** Returns a learner's {@code paxos.learner.skip-through}. */
-    long skipThrough(int learner) {
+    public long skipThrough(int learner) {
         return givenUp.getOrDefault(learner, 0L);
     }
 
-    /** Retention has moved a learner's first instance. */
-    void cut(long first) {
-        dropped = Math.max(dropped, first - 1);
-    }
-
-    /** A learner with a disk that needed an instance continues after a snapshot instead. */
-    void skips(Host host, long needed, long snapshot) {
-        checks.that(needed <= dropped || snapshot <= skipThrough(host.id()), "K6",
+    /**
+     * A learner with a disk that needed an instance continues after a snapshot instead.
+     *
+     * @param isNew whether its store is empty, or was empty at its start
+     */
+    void skips(Host host, long needed, long snapshot, boolean isNew) {
+        boolean isLost = isNew && !copies.storedBeside(host.id()).contains(needed);
+        checks.that(needed <= copies.dropped() || snapshot <= skipThrough(host.id()) || isLost, "K6",
                 "%s skips instances %d to %d, which retention has not dropped and nobody has given up", host, needed,
                 snapshot);
-        dropped = Math.max(dropped, snapshot);
+        copies.skipped(snapshot);
         givenUp.remove(host.id());
     }
 }

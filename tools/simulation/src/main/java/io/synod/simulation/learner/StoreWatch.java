@@ -1,5 +1,6 @@
 package io.synod.simulation.learner;
 
+import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.simulation.disk.LogFiles.StoredRecord;
 import io.synod.simulation.disk.TableObserver;
@@ -31,7 +32,7 @@ public final class StoreWatch implements TableObserver {
     public void cutting(long before, long first) {
         HostedLearner running = Objects.requireNonNull(service);
         around.trace().print(() -> host + " retains the log from instance " + first + " on");
-        around.skipCheck().cut(first);
+        scheduler.check(() -> around.copiesCheck().cut(host, before, first, running.log().last()));
         scheduler.check(() -> around.keepingCheck().cut(host, running.checkpoints().all(), before, first,
                 running.log().last()));
         scheduler.check(
@@ -41,6 +42,12 @@ public final class StoreWatch implements TableObserver {
     @Override
     public void written(StoredRecord record) {
         scheduler.check(() -> around.erasureCheck().written(host, record));
+    }
+
+    @Override
+    public void filled(Delivered instance) {
+        around.faults().countHistory("healed instances");
+        scheduler.check(() -> around.erasureCheck().filled(host, Objects.requireNonNull(service).log(), instance));
     }
 
     @Override

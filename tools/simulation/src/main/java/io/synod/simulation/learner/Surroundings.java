@@ -17,6 +17,7 @@ public record Surroundings(
         KeepingCheck keepingCheck,
         RetentionCheck retentionCheck,
         SkipCheck skipCheck,
+        CopiesCheck copiesCheck,
         VouchingCheck vouchingCheck,
         ErasureCheck erasureCheck,
         FaultCounters faults,

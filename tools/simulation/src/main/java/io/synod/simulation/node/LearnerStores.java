@@ -4,6 +4,8 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerOutput;
 import io.synod.learner.setup.LearnerRecovery;
+import io.synod.learner.setup.StoreDamage;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
@@ -16,6 +18,7 @@ import io.synod.simulation.disk.LogFiles;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.learner.Backup;
 import io.synod.simulation.learner.BackupOperator;
+import io.synod.simulation.learner.CopiesCheck;
 import io.synod.simulation.learner.ErasureCheck;
 import io.synod.simulation.learner.HostedLearner;
 import io.synod.simulation.learner.KeepingCheck;
@@ -27,6 +30,7 @@ import io.synod.simulation.learner.SpreadCheck;
 import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.learner.Uploads;
 import io.synod.simulation.learner.VouchingCheck;
+import io.synod.simulation.learner.WholenessCheck;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
@@ -84,9 +88,10 @@ public final class LearnerStores {
         this.checker = checker;
         this.checks = checks;
         LearnerHttp http = new LearnerHttp(events, options.network(), random.fork("http"), connects);
+        CopiesCheck copies = new CopiesCheck(options, this::ownDisk, checker, checks);
         this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
                 new RetentionCheck(options, events, http, random.fork("retention"), checker, checks),
-                new SkipCheck(events, http, checks, trace),
+                new SkipCheck(events, http, copies, checks, trace), copies,
                 new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), faults, trace);
         this.memory = options.cluster().learnerMemory();
         this.disks = new LearnerDisk[learners];
@@ -108,7 +113,7 @@ public final class LearnerStores {
     }
 
     /** Returns the operator who gives up what no learner has. */
-    public ClusterListener skips() {
+    public SkipCheck skips() {
         return around.skipCheck();
     }
 
@@ -120,6 +125,11 @@ public final class LearnerStores {
     /** Takes backups of the running learners. */
     public BackupOperator backups() {
         return backups;
+    }
+
+    /** Returns the disk with a learner's own store, also while it runs on another; null if it has none. */
+    public @Nullable LearnerDisk ownDisk(int learner) {
+        return lent[learner] == null ? disks[learner] : lent[learner];
     }
 
     private LearnerDisk newDisk() {
@@ -142,6 +152,10 @@ public final class LearnerStores {
         int learner = host.id();
         OpenedStore store = open(host, fresh, configured);
         opened[learner] = store;
+        if (!memory) {
+            store.disk().findRemnants();
+            around.copiesCheck().acted(host, store.disk());
+        }
         LogFiles disk = store.disk().table();
         LearnerRecovery recovery = store.recovery();
         if (!Objects.equals(configured, continuation) || lent[learner] != null || checker.isLost(recovery.logId())) {
@@ -149,9 +163,8 @@ public final class LearnerStores {
             return recovery;
         }
         checker.learnerStarted(learner, disk.last(), !memory);
-        if (recovery.damage() != null) {
-            checker.learnerDamaged(learner, recovery.damage().first());
-        }
+        checker.learnerDamaged(learner, StoreDamage.holesOf(recovery.damage()));
+        checker.learnerGaveUp(learner, skips().skipThrough(learner));
         return recovery;
     }
 
@@ -174,10 +187,10 @@ public final class LearnerStores {
         return OpenedStore.open(around, host, empty, fresh, configured, own);
     }
 
-    /** A store may refuse the start if it has failed, is damaged, or begins after the part that a log takes over. */
+    /** A store may refuse the start if it has failed, or begins after the part that a log takes over. */
     private static boolean mayBeRefused(LearnerDisk disk, @Nullable Continuation configured) {
         LogFiles table = disk.table();
-        return disk.hasFailed() || disk.isDamaged() || configured != null && configured.ends(table.logId())
+        return disk.hasFailed() || configured != null && configured.ends(table.logId())
                 && configured.lastOf(table.logId()) < table.earliest();
     }
 
@@ -235,6 +248,7 @@ public final class LearnerStores {
         long instance = random.between(disk.table().first(), disk.table().last());
         flipped.accept(instance);
         disk.damage(instance);
+        around.copiesCheck().struck(disk);
         if (random.chance(DAMAGE_FOUND_AT_ONCE)) {
             service(learner).readFromDisk(instance);
         }
@@ -281,14 +295,27 @@ public final class LearnerStores {
         }
     }
 
-    public boolean areAllWell() {
-        return IntStream.range(0, disks.length).allMatch(this::isWell);
+    public boolean areAllWhole() {
+        return IntStream.range(0, disks.length).allMatch(this::isWhole);
     }
 
-    /** Whether a learner runs on its own store, and that has neither failed nor been damaged. */
+    /** Whether a learner runs on its own store, and that has not failed. */
     public boolean isWell(int learner) {
         LearnerDisk disk = disks[learner];
-        return lent[learner] == null && (disk == null || !disk.isDamaged() && !disk.hasFailed());
+        return lent[learner] == null && (disk == null || !disk.hasFailed());
+    }
+
+    /** Whether a learner's store is well, and has no damage now. */
+    public boolean isWhole(int learner) {
+        LearnerDisk disk = disks[learner];
+        return isWell(learner) && (disk == null || !disk.isDamaged());
+    }
+
+    /** Returns those holes of a learner that no member has. */
+    public InstanceRanges lostAt(int learner) {
+        LearnerDisk disk = disks[learner];
+        return disk == null ? InstanceRanges.NONE
+                : disk.table().holes().minus(disk.sound()).minus(around.copiesCheck().storedBeside(learner));
     }
 
     /**
@@ -348,6 +375,12 @@ public final class LearnerStores {
     /** Which member of a healed cluster lacks the newest snapshot of an object; null if none does. */
     public @Nullable String lackedSnapshot() {
         return spread.obstacle(members().stream()
+                .filter(member -> member.log().stopped() == null && !member.learner().progress().needsPeer()).toList());
+    }
+
+    /** Which member of a healed cluster lacks a kept instance that another has; null if none does. */
+    public @Nullable String lackedHistory() {
+        return new WholenessCheck(around).obstacle(members().stream()
                 .filter(member -> member.log().stopped() == null && !member.learner().progress().needsPeer()).toList());
     }
 

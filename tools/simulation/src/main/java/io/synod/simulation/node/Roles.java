@@ -11,6 +11,7 @@ import io.synod.learner.setup.LearnerSettings;
 import io.synod.node.learner.LearnerMachines;
 import io.synod.proposer.Proposer;
 import io.synod.proposer.setup.ProposerSettings;
+import io.synod.repair.Scrub;
 import io.synod.role.Role;
 import io.synod.runtime.Node;
 import io.synod.runtime.OutputSink;
@@ -20,6 +21,7 @@ import io.synod.runtime.transport.DatagramSink;
 import io.synod.simulation.application.ObjectMachines;
 import io.synod.simulation.call.CallMachines;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /** Makes the roles of a simulated cluster. Tests of the checkers make broken ones. */
@@ -27,6 +29,12 @@ public interface Roles extends CallMachines, LearnerMachines, ObjectMachines {
 
     /** The roles as they run in production. */
     Roles GENUINE = new Roles() {};
+
+    /** A pass begins a second after a start, and then every few seconds. */
+    @Override
+    default Scrub.Pace scrubPace() {
+        return new Scrub.Pace(64 << 20, TimeUnit.SECONDS.toNanos(6));
+    }
 
     default Acceptor acceptor(AcceptorSettings settings, AcceptorRecovery recovered, RandomGenerator random) {
         return new Acceptor(settings, recovered, random);

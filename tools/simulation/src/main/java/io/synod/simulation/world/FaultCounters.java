@@ -51,7 +51,13 @@ public final class FaultCounters {
     public final Map<String, Long> connections = new TreeMap<>();
     /** How often each kind of thing has happened to the owners of a consumer. */
     public final Map<String, Long> owners = new TreeMap<>();
+    /** How often each kind of thing has happened to the stored history. */
+    public final Map<String, Long> history = new TreeMap<>();
     public final ErasureCounters erasures = new ErasureCounters();
+
+    public void countHistory(String what) {
+        history.merge(what, 1L, Long::sum);
+    }
 
     /** All of them together. */
     public long total() {
@@ -105,6 +111,7 @@ public final class FaultCounters {
         formerLogs.add(other.formerLogs);
         other.connections.forEach((what, count) -> connections.merge(what, count, Long::sum));
         other.owners.forEach((what, count) -> owners.merge(what, count, Long::sum));
+        other.history.forEach((what, count) -> history.merge(what, count, Long::sum));
         erasures.add(other.erasures);
     }
 
@@ -126,6 +133,7 @@ public final class FaultCounters {
                 + (formerLogs.members == 0 ? "" : "; " + formerLogs)
                 + (connections.isEmpty() ? "" : "; connections: " + connections)
                 + (owners.isEmpty() ? "" : "; owners: " + owners)
+                + (history.isEmpty() ? "" : "; history: " + history)
                 + (erasures.passes == 0 ? "" : "; " + erasures);
     }
 }

@@ -1,0 +1,52 @@
+package io.synod.simulation.learner;
+
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.InstanceRanges.Range;
+import io.synod.retention.Retention;
+import io.synod.simulation.disk.LogFiles;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Demands that each member of a healed cluster holds every kept instance that is sound at any member (rule K9). */
+public final class WholenessCheck {
+
+    private final Surroundings around;
+
+    public WholenessCheck(Surroundings around) {
+        this.around = around;
+    }
+
+    /** Says what one of some members still lacks; null if they are whole, and equal to the decided log. */
+    public @Nullable String obstacle(List<HostedLearner> members) {
+        InstanceRanges sound = members.stream().map(member -> member.disk().sound())
+                .reduce(InstanceRanges.NONE, InstanceRanges::union);
+        for (HostedLearner member : members) {
+            LogFiles table = member.disk().table();
+            InstanceRanges lacked =
+                    sound.intersection(InstanceRanges.of(firstKept(member), table.last())).minus(table.sound());
+            if (!lacked.isEmpty()) {
+                return "K9: " + member.host() + " lacks " + lacked.inWords() + ", which a member has";
+            }
+            if (!table.holes().equals(member.knownHoles()) || table.hasDamagedSnapshot()) {
+                return "K10: " + member.host() + " knows of holes at " + member.knownHoles().inWords() + ", and has "
+                        + (table.hasDamagedSnapshot() ? "a damaged snapshot" : "them at " + table.holes().inWords());
+            }
+        }
+        members.forEach(this::compare);
+        return null;
+    }
+
+    private long firstKept(HostedLearner member) {
+        return around.options().cluster().keeping().retention().equals(Retention.ALL) ? 1
+                : member.disk().table().first();
+    }
+
+    private void compare(HostedLearner member) {
+        LogFiles table = member.disk().table();
+        for (Range range : table.sound().ranges()) {
+            for (long instance = range.first(); instance <= range.last(); instance++) {
+                around.checker().log().compare(member.host() + " stores", table.read(instance), 0);
+            }
+        }
+    }
+}
