@@ -62,6 +62,18 @@ public final class Mutants {
         throw new AssertionError("no seed catches the mutant '" + name + "' with a failure like '" + failure + "'");
     }
 
+    /** As {@link #requireCaught}, for a {@link RemovedCall}. No other test may run meanwhile. */
+    static void requireCaughtWithout(String name, String caller, String method, Stream<Options> runs, String failure)
+            throws IOException, ClassNotFoundException {
+        Options caught;
+        try (RemovedCall _ = new RemovedCall(caller, method)) {
+            caught = requireCaught(name, Roles.GENUINE, runs, failure);
+        }
+        if (Seeds.areAllRun() || REWRITES) {
+            assertThat(Simulation.run(caught).failure()).as("the run with the call").isNull();
+        }
+    }
+
     /** A seed that fails by itself would catch every mutant. A mutant without roles of its own checks that itself. */
     private static void requireGenuinePasses(Options run, Roles mutant) {
         if (!mutant.equals(Roles.GENUINE)) {

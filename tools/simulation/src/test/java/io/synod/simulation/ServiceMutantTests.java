@@ -1,15 +1,12 @@
 package io.synod.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
-import io.synod.simulation.option.Options;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,8 +41,6 @@ class ServiceMutantTests {
                         "model: "),
                 Arguments.of("skips cached values", "io.synod.node.learner.log.StreamCache", "RecordedValues.replay",
                         Mix.STREAMS, "model: "),
-                Arguments.of("skips whatever no peer gives", "io.synod.catchup.CatchUp", "SkipGuard.restrict",
-                        Mix.OPERATIONS, "K6: "),
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),
@@ -66,13 +61,7 @@ class ServiceMutantTests {
     @MethodSource("mutants")
     void aMutantIsCaught(String name, String caller, String method, Mix mix, String failure)
             throws IOException, ClassNotFoundException {
-        Options caught;
-        try (RemovedCall _ = new RemovedCall(caller, method)) {
-            caught = Mutants.requireCaught(name, Roles.GENUINE, Mutants.runs(mix, SEEDS_MAX), failure);
-        }
-        if (Seeds.areAllRun() || Mutants.REWRITES) {
-            assertThat(Simulation.run(caught).failure()).as("the run with the call").isNull();
-        }
+        Mutants.requireCaughtWithout(name, caller, method, Mutants.runs(mix, SEEDS_MAX), failure);
     }
 
     @Test

@@ -68,6 +68,7 @@ public final class ClusterChecker {
 
     /** The last instance that was taken over from a former log. */
     private long takenOver;
+    private boolean demandsDisks;
     private final LearnerMirrors learners;
     private final Map<Ballot, LogId> logsOfBallots = new TreeMap<>();
     private final DecidedLevels levels;
@@ -90,6 +91,11 @@ public final class ClusterChecker {
         this.acceptors = new AcceptorMirror[ids];
         this.commitFailed = new boolean[ids];
         this.learners = new LearnerMirrors(learners, log, checks);
+    }
+
+    /** Says that some member always has a disk and is never excluded, so that no trim may rest on memory alone. */
+    public void demandDisks() {
+        demandsDisks = true;
     }
 
     public LogMirror log() {
@@ -393,6 +399,8 @@ public final class ClusterChecker {
                         acceptor,
                         trimmed.trimPoint(),
                         durable);
+                checks.that(!demandsDisks || learners.wasEverOnADisk(trimmed.trimPoint()), "S9",
+                        "acceptor %d trims to %d, which no learner has had on a disk", acceptor, trimmed.trimPoint());
                 mirror.writeTrim(trimmed.trimPoint());
             }
             case AcceptorWrite.ToldToRejoin told -> checks.that(

@@ -63,6 +63,10 @@ final class LearnerMirror {
         return elsewhere ? storedBefore : Math.max(storedBefore, durable());
     }
 
+    boolean hasStore() {
+        return hasStore;
+    }
+
     void store(long through) {
         stored = through;
         storedBefore = durableEver();

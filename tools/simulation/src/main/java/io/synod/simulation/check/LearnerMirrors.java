@@ -54,6 +54,10 @@ final class LearnerMirrors {
         return mirrors.stream().filter(mirror -> mirror.durableEver() >= instance).count();
     }
 
+    boolean wasEverOnADisk(long instance) {
+        return mirrors.stream().anyMatch(mirror -> mirror.hasStore() && mirror.durableEver() >= instance);
+    }
+
     /** A beacon says that an acceptor has trimmed up to an instance. */
     void trimmed(long through) {
         mirrors.forEach(mirror -> mirror.passHoles(through));

@@ -30,9 +30,11 @@ import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.FollowedLog;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.failure.RunFailure;
+import io.synod.simulation.fault.HistoryNemesis;
 import io.synod.simulation.fault.Misconfigurations;
 import io.synod.simulation.fault.Nemesis;
 import io.synod.simulation.fault.StoreNemesis;
+import io.synod.simulation.learner.Removals;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.node.BoundsCheck;
 import io.synod.simulation.node.HostedRoles;
@@ -49,6 +51,7 @@ import io.synod.simulation.operator.MembersOperator;
 import io.synod.simulation.operator.Operator;
 import io.synod.simulation.operator.Upgrade;
 import io.synod.simulation.option.ClusterOptions;
+import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.SubmittedAppends.Verdict;
@@ -146,6 +149,9 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         int learners = layout.learners() + options.members().spareLearners();
         this.checker = new ClusterChecker(layout, settings.quorums(), options.members().spares(), learners,
                 settings.trimMin(), checks);
+        if (options.mix() == Mix.HISTORY) {
+            checker.demandDisks();
+        }
         this.learnerStores = new LearnerStores(options, roles, events, random.fork("learner-stores"), checker, checks,
                 faults, trace, this::connects);
         this.acceptorStores =
@@ -197,7 +203,8 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         this.completion =
                 new CompletionCheck(this, acceptorStores, !options.cluster().learnerMemory(), checks, faults.erasures);
         listeners.addAll(List.of(handOvers, hangs, recoveries, survivors, formerMembers, completion, erasures,
-                new LossOperator(events, this, trace),
+                new LossOperator(this, random.fork("losses")),
+                new HistoryNemesis(this, learnerStores, random.fork("history")),
                 new AcceptorPurges(events, random.fork("purges"), this, acceptorStores, trace)));
     }
 
@@ -475,6 +482,11 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
             }
             afterDown(host, true, 0);
         }
+    }
+
+    @Override
+    public Removals removals() {
+        return new Removals(learnerStores.surroundings());
     }
 
     private void afterDown(Host host, boolean wipe, long downNanos) {

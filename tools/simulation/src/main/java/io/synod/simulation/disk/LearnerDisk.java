@@ -10,6 +10,7 @@ import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.simulation.random.SeededRandom;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -51,6 +53,7 @@ public final class LearnerDisk {
     private final Set<Checkpoint> damagedCheckpoints = new HashSet<>();
     /** The tables of the remnants that the last start has found or made, by directory. */
     private final Map<Path, LogFiles> remnants = new TreeMap<>();
+    private final Set<LearnerDisk> mounted = new LinkedHashSet<>();
     private boolean hasFailed;
     private boolean isFull;
 
@@ -86,7 +89,8 @@ public final class LearnerDisk {
     }
 
     LogFiles tableIn(Path engine) throws IOException {
-        return tables.get(Integer.parseInt(Files.readString(engine.resolve(TABLE))));
+        LearnerDisk owner = mounted.stream().filter(one -> engine.startsWith(one.directory)).findFirst().orElse(this);
+        return owner.tables.get(Integer.parseInt(Files.readString(engine.resolve(TABLE))));
     }
 
     /** The product drops an index by deleting its directory. */
@@ -139,6 +143,12 @@ public final class LearnerDisk {
         });
     }
 
+    /** Lets this disk's learner read a backup on another disk, and returns the directory in which it finds that. */
+    public Path mount(LearnerDisk backup) {
+        mounted.add(backup);
+        return backup.directory;
+    }
+
     /** Makes the store another learner's own, as a restore does. */
     public void handOver(int learner, StorageId storageId) {
         Path file = directory.resolve(BackupLayout.IDENTITY);
@@ -152,6 +162,18 @@ public final class LearnerDisk {
     /** Flips a bit in the record of a stored instance. */
     public void damage(long instance) {
         table().readable.clear(Math.toIntExact(instance));
+    }
+
+    /** Removes the file that has some instances. */
+    public void remove(Range instances) {
+        table().instances.subMap(instances.first(), instances.last() + 1).clear();
+        table().readable.clear(Math.toIntExact(instances.first()), Math.toIntExact(instances.last() + 1));
+    }
+
+    /** Flips a bit in the snapshots at some instances, and returns whether any of them was sound. */
+    public boolean damageSnapshots(Range instances) {
+        return table().damagedSnapshots
+                .addAll(table().snapshots.subMap(instances.first(), instances.last() + 1).keySet());
     }
 
     /** Looks for remnants, which only a start makes. */

@@ -19,6 +19,10 @@ public final class Backup {
         this.engine = engine;
     }
 
+    LearnerDisk disk() {
+        return disk;
+    }
+
     /** The log in which the last instance was delivered. */
     public LogId log() {
         return disk.table().logId();

@@ -2,16 +2,19 @@ package io.synod.simulation.learner;
 
 import io.synod.backup.BackupLayout;
 import io.synod.node.learner.call.Backups;
+import io.synod.protocol.InstanceRanges;
 import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes backups through the product's calls, as {@code synod backup} does. The learner keeps its copy while the files
@@ -28,6 +31,7 @@ public final class BackupOperator implements ClusterListener {
     private final Surroundings around;
     private final SeededRandom random;
     private final Supplier<LearnerDisk> newDisk;
+    private final List<Backup> kept = new ArrayList<>();
     private int taken;
     private boolean isResting;
 
@@ -45,7 +49,7 @@ public final class BackupOperator implements ClusterListener {
             around.events().after(1 + random.exponential(nanosMean), () -> {
                 List<HostedLearner> running = around.http().running();
                 if (!isResting && !running.isEmpty()) {
-                    take(running.get(random.between(0, running.size() - 1)), _ -> {});
+                    take(running.get(random.between(0, running.size() - 1)), kept::add);
                 }
                 if (!isResting) {
                     start();
@@ -78,5 +82,23 @@ public final class BackupOperator implements ClusterListener {
             backups.release(name);
             return true;
         }, answer -> around.trace().print(() -> name + " ends: " + answer));
+    }
+
+    /** Returns the oldest backup that has any of some instances, since it has most to erase; null if none has. */
+    public @Nullable Backup withAnyOf(InstanceRanges instances) {
+        return kept.stream().filter(one -> !one.disk().sound().intersection(instances).isEmpty()).findFirst()
+                .orElse(null);
+    }
+
+    /** Has a learner take what it lacks from a backup, as {@code synod repair --from} does. */
+    public void fill(HostedLearner learner, Backup backup) {
+        around.http().call(learner.host(), learner.learner().id(), TIMEOUT_NANOS, service -> {
+            InstanceRanges gained = Objects.requireNonNull(service.part().repairs().instances())
+                    .fillFrom(service.disk().mount(backup.disk()), Duration.ofSeconds(1)).gained();
+            if (!gained.isEmpty()) {
+                around.faults().countHistory("fills from a backup");
+            }
+            return gained;
+        }, answer -> around.trace().print(() -> learner.host() + " is filled from a backup: " + answer));
     }
 }

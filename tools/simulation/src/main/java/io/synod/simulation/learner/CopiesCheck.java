@@ -8,8 +8,10 @@ import io.synod.simulation.failure.Checks;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.Host;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class CopiesCheck {
 
     private final Retention policy;
+    private final long smallBytes;
+    /** The learners whose disks are still small. */
+    private final Set<Integer> small;
     private final IntFunction<@Nullable LearnerDisk> disks;
     private final ClusterChecker checker;
     private final Checks checks;
@@ -35,6 +40,8 @@ public final class CopiesCheck {
     public CopiesCheck(Options options, IntFunction<@Nullable LearnerDisk> disks, ClusterChecker checker,
             Checks checks) {
         this.policy = options.cluster().keeping().retention();
+        this.smallBytes = options.learnerFaults().history().smallBytes();
+        this.small = new HashSet<>(options.learnerFaults().history().small());
         this.disks = disks;
         this.checker = checker;
         this.checks = checks;
@@ -45,10 +52,29 @@ public final class CopiesCheck {
         return beside(learner, disk -> disk.table().sound());
     }
 
+    InstanceRanges soundAt(int learner) {
+        LearnerDisk disk = disks.apply(learner);
+        return disk == null ? InstanceRanges.NONE : disk.sound();
+    }
+
     private InstanceRanges beside(int learner, Function<LearnerDisk, InstanceRanges> part) {
         return checker.members().learnerNodes().stream().filter(member -> member.id() != learner)
                 .map(member -> disks.apply(member.id())).filter(Objects::nonNull).map(part)
                 .reduce(InstanceRanges.NONE, InstanceRanges::union);
+    }
+
+    /** Returns a learner's {@code paxos.learner.local-bytes-max}. */
+    long localBytesMax(int learner) {
+        return isSmall(learner) ? smallBytes : Long.MAX_VALUE;
+    }
+
+    public boolean isSmall(int learner) {
+        return small.contains(learner);
+    }
+
+    /** A learner that is down gets a large disk, with the contents of its small one. */
+    public void enlarge(int learner) {
+        small.remove(learner);
     }
 
     long dropped() {
@@ -61,6 +87,9 @@ public final class CopiesCheck {
      * @param last the last instance that the learner has delivered
      */
     void cut(Host host, long before, long first, long last) {
+        if (isSmall(host.id())) {
+            return;
+        }
         checks.that(!policy.equals(Retention.ALL), "K3", "%s drops instances %d to %d of its %d without a limit", host,
                 before, first - 1, last);
         dropped = Math.max(dropped, first - 1);
@@ -86,11 +115,24 @@ public final class CopiesCheck {
         InstanceRanges now = disk.sound();
         InstanceRanges before = seen.put(disk, now);
         if (before == null || before.equals(now) || !disk.table().logId().equals(checker.logId())
-                || !checker.memberLearners().contains(host.id())) {
+                || isSmall(host.id()) || !checker.memberLearners().contains(host.id())) {
             return;
         }
         InstanceRanges gone = before.minus(now).above(Math.max(dropped, released.getOrDefault(host.id(), 0L)));
         InstanceRanges lost = gone.isEmpty() ? gone : gone.minus(beside(host.id(), LearnerDisk::sound));
         checks.that(lost.isEmpty(), "K8", "%s deletes the last sound copy of the instances %s", host, lost);
+    }
+
+    /**
+     * The leader lets a learner leave.
+     *
+     * @param vouched what the learners that stay have on their disks, or cannot know to be damaged
+     * @param trimmed the instance up to which only learners have the log
+     */
+    void leaves(int learner, InstanceRanges vouched, long trimmed) {
+        InstanceRanges lost = isSmall(learner) ? InstanceRanges.NONE
+                : soundAt(learner).intersection(InstanceRanges.of(dropped + 1, trimmed)).minus(vouched);
+        checks.that(lost.isEmpty(), "K7", "learner %d may leave with the last sound copy of %s", learner,
+                lost.inWords());
     }
 }

@@ -163,6 +163,7 @@ public final class HostedLearner {
         }
         // The process ends in any case, also if its disk has not answered in time.
         scheduler().inside(opened.engines()::crashed);
+        around.copiesCheck().acted(host(), disk());
     }
 
     /** The product's service. Its blocking calls must be made through {@link LearnerHttp}. */

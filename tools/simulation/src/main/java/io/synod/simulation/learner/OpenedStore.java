@@ -61,13 +61,14 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
     private static LearnerServiceSettings configuration(Surroundings around, Host host, LearnerDisk disk,
             @Nullable Continuation continuation, SeededRandom random) {
         ClusterOptions cluster = around.options().cluster();
-        LearnerRetention.Settings limits = around.retentionCheck()
-                .settings(continuation == null && !cluster.learnerMemory() && disk.table().last() > 0, random);
-        return new LearnerServiceSettings("simulation", 0, host.id(), cluster.quorums(), !cluster.learnerMemory(),
+        boolean hasDisk = around.options().hasDisk(host.id());
+        LearnerRetention.Settings limits = around.retentionCheck().settings(
+                continuation == null && disk.table().last() > 0, around.copiesCheck().localBytesMax(host.id()), random);
+        return new LearnerServiceSettings("simulation", 0, host.id(), cluster.quorums(), hasDisk,
                 disk.directory(), limits, continuation,
-                new LearnerServiceSettings.Memory(Math.toIntExact(cluster.memoryInstances()), Long.MAX_VALUE),
+                new LearnerServiceSettings.Memory(Math.toIntExact(cluster.memoryInstances(hasDisk)), Long.MAX_VALUE),
                 cluster.keeping().checkpointsKept(), FREE_BYTES_MIN, ObjectTails.BYTES_MAX,
-                Duration.ofNanos(cluster.excludeNanos()), cluster.learnerMemory() && !cluster.memory(),
+                Duration.ofNanos(cluster.excludeNanos()), !hasDisk && !cluster.memory(),
                 () -> around.skipCheck().skipThrough(host.id()));
     }
 }

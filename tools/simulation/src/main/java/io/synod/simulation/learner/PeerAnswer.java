@@ -6,6 +6,7 @@ import io.synod.node.learner.peer.PeerExchange;
 import io.synod.node.learner.peer.PeerServer;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.simulation.random.SeededRandom;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -96,6 +97,21 @@ final class PeerAnswer implements PeerExchange {
         body.reset();
         for (int at = 0; at < batches.size(); at++) {
             LogFrames.write(firstInstance() + at, batches.get(at), body);
+        }
+    }
+
+    /** Flips a bit in a body that has checksums, or puts a proxy's page in place of the answer. */
+    void disturb(SeededRandom random) {
+        byte[] given = bytes();
+        body.reset();
+        if (given.length > 0 && (firstInstance() > 0 || headers.containsKey("Synod-Checksum")) && random.nextBoolean()) {
+            given[random.between(0, given.length - 1)] ^= 1;
+            body.writeBytes(given);
+        } else {
+            status = random.pick(HttpURLConnection.HTTP_UNAVAILABLE, HttpURLConnection.HTTP_NOT_FOUND,
+                    HttpURLConnection.HTTP_OK);
+            headers.clear();
+            body.writeBytes("<html>Try again later</html>".getBytes(StandardCharsets.US_ASCII));
         }
     }
 

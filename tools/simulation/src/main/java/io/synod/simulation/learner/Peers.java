@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries a learner's calls to the other learners, and remembers which of those failed to answer. Some answers break
- * off, and some have wrong batches.
+ * off, have wrong batches, are garbled, or are a proxy's error.
  */
 final class Peers implements ServiceCalls.Connector {
 
@@ -151,7 +151,7 @@ final class Peers implements ServiceCalls.Connector {
             failed.add(peer);
         }
         return switch (carried) {
-            case Answer.Ok<PeerAnswer>(PeerAnswer answer) -> catchesUp ? spoiled(answer) : answer;
+            case Answer.Ok<PeerAnswer>(PeerAnswer answer) -> disturbed(peer, catchesUp ? spoiled(answer) : answer);
             case Answer.Failed<PeerAnswer>(Refusal.Reason reason, String detail) ->
                     throw reason == Refusal.Reason.SILENT ? new SocketTimeoutException(detail)
                             : new ConnectException(detail);
@@ -204,6 +204,16 @@ final class Peers implements ServiceCalls.Connector {
                     break;
                 }
             }
+        }
+        return answer;
+    }
+
+    private PeerAnswer disturbed(int peer, PeerAnswer answer) {
+        double share = around.options().learnerFaults().history().failedCallShare();
+        if (share > 0 && around.events().nowNanos() < around.options().faultyNanos() && random.chance(share)) {
+            around.faults().countHistory("failed calls");
+            failed.add(peer);
+            answer.disturb(random);
         }
         return answer;
     }

@@ -77,7 +77,7 @@ public final class RetentionCheck implements ClusterListener {
     }
 
     /** @param continues whether the learner starts on a store with instances of the present log */
-    LearnerRetention.Settings settings(boolean continues, SeededRandom own) {
+    LearnerRetention.Settings settings(boolean continues, long localBytesMax, SeededRandom own) {
         // A founder without limits lifts those of the whole cluster, and then no learner would ever have to skip.
         boolean isUntold = own.chance(UNTOLD_SHARE) && (acts || checker.logId().isKnown());
         ChosenLimits told = isUntold || isByDefault ? ChosenLimits.NONE : drawn.toLimits();
@@ -85,7 +85,7 @@ public final class RetentionCheck implements ClusterListener {
             told = new ChosenLimits(Long.MAX_VALUE, Long.MAX_VALUE, Math.max(1, drawn.instancesMax() / 4));
         }
         return new LearnerRetention.Settings(told, isByDefault ? drawn : RetentionLimits.DEFAULTS.toRetention(),
-                Long.MAX_VALUE);
+                localBytesMax);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.synod.simulation.learner;
 
 import io.synod.simulation.failure.Checks;
+import io.synod.simulation.option.Mix;
+import io.synod.simulation.option.Options;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
@@ -25,12 +27,15 @@ public final class SkipCheck implements ClusterListener {
     private final CopiesCheck copies;
     private final Checks checks;
     private final Trace trace;
+    private final boolean awaitsCopies;
     /** By learner: the instance up to which the operator has given the log up, until the learner has skipped. */
     private final Map<Integer, Long> givenUp = new HashMap<>();
     /** By learner: the last instance that it had delivered when it was seen waiting. */
     private final Map<Integer, Long> waitedAt = new HashMap<>();
 
-    public SkipCheck(EventQueue events, LearnerHttp http, CopiesCheck copies, Checks checks, Trace trace) {
+    public SkipCheck(Options options, EventQueue events, LearnerHttp http, CopiesCheck copies, Checks checks,
+            Trace trace) {
+        this.awaitsCopies = options.mix() == Mix.HISTORY;
         this.events = events;
         this.http = http;
         this.copies = copies;
@@ -51,7 +56,9 @@ public final class SkipCheck implements ClusterListener {
         String detail = String.valueOf(service.learner().view(service.host().localNanos()).detail());
         Matcher advice = ADVICE.matcher(detail);
         Long delivered = service.learner().delivered();
-        if (advice.find() && delivered.equals(waitedAt.put(id, delivered))) {
+        // The advice is for the case that no copy is left.
+        boolean isLeft = awaitsCopies && copies.storedBeside(id).contains(delivered + 1);
+        if (!isLeft && advice.find() && delivered.equals(waitedAt.put(id, delivered))) {
             trace.record("the operator gives up what " + service.host() + " waits for: " + detail);
             giveUp(id, Long.parseLong(advice.group(1)));
         }
@@ -75,7 +82,8 @@ public final class SkipCheck implements ClusterListener {
      */
     void skips(Host host, long needed, long snapshot, boolean isNew) {
         boolean isLost = isNew && !copies.storedBeside(host.id()).contains(needed);
-        checks.that(needed <= copies.dropped() || snapshot <= skipThrough(host.id()) || isLost, "K6",
+        boolean isUnwanted = needed <= copies.dropped() || copies.isSmall(host.id());
+        checks.that(isUnwanted || snapshot <= skipThrough(host.id()) || isLost, "K6",
                 "%s skips instances %d to %d, which retention has not dropped and nobody has given up", host, needed,
                 snapshot);
         copies.skipped(snapshot);

@@ -72,7 +72,8 @@ public final class VouchingCheck {
         HostedLearner learner = http.running(id);
         DecidedMembers members = checker.log().decided().members();
         long before = members.newestStart() - 1;
-        if (learner == null || before == 0 || report.held() < before || !report.logId().equals(checker.logId())
+        if (learner == null || !learner.learner().storing().durable() || before == 0
+                || report.held() < before || !report.logId().equals(checker.logId())
                 || !checker.memberLearners().contains(id)) {
             return;
         }

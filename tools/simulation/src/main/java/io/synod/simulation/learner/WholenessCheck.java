@@ -4,6 +4,8 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.retention.Retention;
 import io.synod.simulation.disk.LogFiles;
+import io.synod.simulation.option.ClusterOptions;
+import io.synod.simulation.option.Mix;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +39,17 @@ public final class WholenessCheck {
     }
 
     private long firstKept(HostedLearner member) {
-        return around.options().cluster().keeping().retention().equals(Retention.ALL) ? 1
-                : member.disk().table().first();
+        LogFiles table = member.disk().table();
+        if (around.copiesCheck().isSmall(member.learner().id())) {
+            return table.first();
+        }
+        ClusterOptions cluster = around.options().cluster();
+        Retention limits = cluster.keeping().retention();
+        if (around.options().mix() != Mix.HISTORY && !limits.equals(Retention.ALL)) {
+            return table.first();
+        }
+        // A limit counts as reached within twice the distance of two snapshots.
+        return Math.clamp(table.last() - limits.instancesMax() + 2 * cluster.snapshotInstances() + 1, 1, table.first());
     }
 
     private void compare(HostedLearner member) {

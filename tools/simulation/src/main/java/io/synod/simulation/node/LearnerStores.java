@@ -62,7 +62,6 @@ public final class LearnerStores {
     private final Checks checks;
     private final Surroundings around;
     private final SpreadCheck spread = new SpreadCheck();
-    private final boolean memory;
     private final @Nullable LearnerDisk[] disks;
     /** The directories of learners that run on one of another log. */
     private final @Nullable LearnerDisk[] lent;
@@ -91,15 +90,22 @@ public final class LearnerStores {
         CopiesCheck copies = new CopiesCheck(options, this::ownDisk, checker, checks);
         this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
                 new RetentionCheck(options, events, http, random.fork("retention"), checker, checks),
-                new SkipCheck(events, http, copies, checks, trace), copies,
+                new SkipCheck(options, events, http, copies, checks, trace), copies,
                 new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), faults, trace);
-        this.memory = options.cluster().learnerMemory();
         this.disks = new LearnerDisk[learners];
         this.lent = new LearnerDisk[learners];
         this.emptiedAt = new long[learners];
         this.services = new HostedLearner[learners];
         this.opened = new OpenedStore[learners];
         this.backups = new BackupOperator(around, random.fork("backups"), this::newDisk);
+    }
+
+    public Surroundings surroundings() {
+        return around;
+    }
+
+    private boolean hasDisk(int learner) {
+        return around.options().hasDisk(learner);
     }
 
     /** Carries the calls to the learners. */
@@ -152,9 +158,12 @@ public final class LearnerStores {
         int learner = host.id();
         OpenedStore store = open(host, fresh, configured);
         opened[learner] = store;
-        if (!memory) {
+        if (hasDisk(learner)) {
             store.disk().findRemnants();
             around.copiesCheck().acted(host, store.disk());
+            if (store.disk().hasRemnant()) {
+                around.faults().countHistory("starts with a remnant");
+            }
         }
         LogFiles disk = store.disk().table();
         LearnerRecovery recovery = store.recovery();
@@ -162,7 +171,7 @@ public final class LearnerStores {
             checker.learnerStartedElsewhere(learner, disk.last());
             return recovery;
         }
-        checker.learnerStarted(learner, disk.last(), !memory);
+        checker.learnerStarted(learner, disk.last(), hasDisk(learner));
         checker.learnerDamaged(learner, StoreDamage.holesOf(recovery.damage()));
         checker.learnerGaveUp(learner, skips().skipThrough(learner));
         return recovery;
@@ -171,7 +180,7 @@ public final class LearnerStores {
     private OpenedStore open(Host host, StorageId fresh, @Nullable Continuation configured) {
         SeededRandom own = random.fork(host + " life " + host.starts());
         LearnerDisk disk = disks[host.id()];
-        if (!memory && disk != null) {
+        if (hasDisk(host.id()) && disk != null) {
             try {
                 disk.setFull(full.get(host.id()));
                 return OpenedStore.open(around, host, disk, fresh, configured, own);
@@ -272,7 +281,7 @@ public final class LearnerStores {
     /** Lets the next commit of a running learner fail, unless its store is of another log; returns whether so. */
     public boolean fail(int learner) {
         LearnerDisk disk = disks[learner];
-        if (memory || disk == null || lent[learner] != null) {
+        if (!hasDisk(learner) || disk == null || lent[learner] != null) {
             return false;
         }
         disk.fail();
@@ -374,14 +383,17 @@ public final class LearnerStores {
 
     /** Which member of a healed cluster lacks the newest snapshot of an object; null if none does. */
     public @Nullable String lackedSnapshot() {
-        return spread.obstacle(members().stream()
-                .filter(member -> member.log().stopped() == null && !member.learner().progress().needsPeer()).toList());
+        return spread.obstacle(workingDisks());
     }
 
     /** Which member of a healed cluster lacks a kept instance that another has; null if none does. */
     public @Nullable String lackedHistory() {
-        return new WholenessCheck(around).obstacle(members().stream()
-                .filter(member -> member.log().stopped() == null && !member.learner().progress().needsPeer()).toList());
+        return new WholenessCheck(around).obstacle(workingDisks());
+    }
+
+    private List<HostedLearner> workingDisks() {
+        return members().stream().filter(member -> hasDisk(member.learner().id()) && member.log().stopped() == null
+                && !member.learner().progress().needsPeer()).toList();
     }
 
     /** The running learners that belong to the cluster and its present log. */

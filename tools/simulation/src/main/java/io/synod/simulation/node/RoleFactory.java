@@ -261,9 +261,9 @@ public final class RoleFactory {
                                 : LearnerSettings.Trim.NEVER.withTakeOverNanos(TAKE_OVER_NANOS))
                 .withCatchUp(cluster.layout().learners() + options.members().spareLearners() > 1)
                 .withStoring(new LearnerSettings.Storing(
-                        !cluster.learnerMemory(),
+                        options.hasDisk(id),
                         cluster.snapshotInstances(),
-                        Long.MAX_VALUE,
+                        options.learnerFaults().history().snapshotBytes(),
                         cluster.tight() ? SNAPSHOT_SLICE_TIGHT_BYTES
                                 : LearnerSettings.Storing.MEMORY.snapshotSliceBytes(),
                         cluster.tight() ? UNSTORED_TIGHT_MAX : UNSTORED_MAX,

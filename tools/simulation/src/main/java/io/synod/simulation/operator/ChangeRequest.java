@@ -5,6 +5,7 @@ import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a proposer for a change of members as its endpoint does: again and again while a node has not answered. */
 public final class ChangeRequest {
@@ -14,6 +15,11 @@ public final class ChangeRequest {
 
     /** Is told how a request ends, unless the proposer goes down before. */
     public interface Listener {
+
+        /** Returns why a change that the proposer would make loses a part of the log; null if it does not. */
+        default @Nullable String objection(Host leader, Membership present, Membership next, long trimmed) {
+            return null;
+        }
 
         /** The change is proposed as the membership of a number. */
         void proposed(int number);
@@ -59,6 +65,11 @@ public final class ChangeRequest {
         tries++;
         change.put().forEach(place -> host.node().expect(place.node(), place.address()));
         try {
+            Membership next = proposer.check(change, nowNanos);
+            String objection = listener.objection(host, proposer.members(nowNanos).members(), next, proposer.trimmed());
+            if (objection != null) {
+                throw new MembershipChange.RefusedException(objection);
+            }
             int number = proposer.change(change, distance, nowNanos);
             ended = true;
             listener.proposed(number);

@@ -6,10 +6,12 @@ import io.synod.proposer.MembersView;
 import io.synod.proposer.Proposer;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.membership.MembershipChange.Place;
 import io.synod.simulation.fault.Misconfigurations;
 import io.synod.simulation.fault.Nemesis;
+import io.synod.simulation.learner.Removals;
 import io.synod.simulation.node.HostedRoles;
 import io.synod.simulation.option.MemberOptions;
 import io.synod.simulation.random.SeededRandom;
@@ -41,6 +43,9 @@ public final class MembersOperator implements ChangeRequest.Listener {
          * @param before the last instance that was decided without the present members
          */
         void empty(Host host, long before);
+
+        /** Judges the removal of learners. */
+        Removals removals();
     }
 
     private static final int ACCEPTORS_MAX = 5;
@@ -121,6 +126,11 @@ public final class MembersOperator implements ChangeRequest.Listener {
                 request.ask();
             }
         }
+    }
+
+    @Override
+    public @Nullable String objection(Host leader, Membership present, Membership next, long trimmed) {
+        return machines.removals().objection(leader, present, next, trimmed);
     }
 
     @Override

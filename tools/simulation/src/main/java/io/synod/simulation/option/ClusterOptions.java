@@ -73,21 +73,22 @@ public record ClusterOptions(
      * How many of the newest instances a learner keeps in memory. A learner without a disk can serve its peers only if
      * these reach back to a snapshot, as they do by default.
      */
-    public long memoryInstances() {
-        return keeping.memoryInstances() + (learnerMemory ? 2 * snapshotInstances + 200 : 0);
+    public long memoryInstances(boolean hasDisk) {
+        return keeping.memoryInstances() + (hasDisk ? 0 : 2 * snapshotInstances + 200);
     }
 
     static ClusterOptions draw(SeededRandom random, Mix mix) {
         boolean small = mix == Mix.CRASHES || mix == Mix.FORMING || mix == Mix.DUELS;
-        boolean skips = mix == Mix.SNAPSHOTS;
+        boolean skips = mix == Mix.SNAPSHOTS || mix == Mix.HISTORY;
         boolean rejoins = mix == Mix.REJOINS;
         boolean restless = mix == Mix.DUELS || mix == Mix.LEFTOVERS || rejoins;
-        boolean changes = mix == Mix.MEMBERS || mix == Mix.OPERATIONS;
+        boolean changes = mix == Mix.MEMBERS || mix == Mix.OPERATIONS || mix == Mix.HISTORY;
         boolean replicas = changes ? random.fork("replicas").chance(0.25)
                 : !small && mix != Mix.LEFTOVERS && !rejoins && !skips && random.chance(0.15);
         int acceptors = small ? random.between(2, 3) : random.pick(1, 2, 3, 3, 3, 3, 4, 5, 5);
         if (mix == Mix.ELECTIONS || mix == Mix.TRIMMING || mix == Mix.DUELS || mix == Mix.FULL
-                || mix == Mix.STORES) {
+                || mix == Mix.STORES
+                || mix == Mix.HISTORY) {
             acceptors = 3;
         } else if (mix == Mix.LEFTOVERS) {
             acceptors = 5;
@@ -104,7 +105,7 @@ public record ClusterOptions(
             case CRASHES, DUELS -> 2;
             case REJOINS -> random.between(2, 3);
             case BROAD, CONNECTIONS, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, SNAPSHOTS, STORES, ERASURES,
-                    OWNERS, STREAMS, TIGHT ->
+                    HISTORY, OWNERS, STREAMS, TIGHT ->
                     random.pick(1, 2, 2, 3);
         };
         int learners = mix == Mix.FORMING ? 1
@@ -144,11 +145,10 @@ public record ClusterOptions(
                 random.between(0L, 50L),
                 mix == Mix.TIGHT,
                 random.chance(0.3) && mix != Mix.FULL && mix != Mix.STORES && mix != Mix.OPERATIONS && !skips,
-                mix == Mix.FULL ? 0 : excludeNanos(random.fork("exclude")),
-                random.logBetween(5L, skips ? 15L : 500L),
+                mix == Mix.FULL || mix == Mix.HISTORY ? 0 : excludeNanos(random.fork("exclude")),
+                random.logBetween(5L, mix == Mix.HISTORY ? 80L : skips ? 15L : 500L),
                 random.fork("sealed").chance(0.2),
-                skips ? KeepingOptions.drawLittle(random.fork("keeping"))
-                        : KeepingOptions.draw(random.fork("keeping")));
+                KeepingOptions.draw(random.fork("keeping"), mix));
     }
 
     private static long excludeNanos(SeededRandom random) {

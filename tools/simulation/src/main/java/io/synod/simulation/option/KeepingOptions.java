@@ -17,13 +17,27 @@ public record KeepingOptions(Retention retention, long memoryInstances, int chec
     public static final KeepingOptions ALL =
             new KeepingOptions(new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), 1 << 18, 3, 0);
 
+    static KeepingOptions draw(SeededRandom random, Mix mix) {
+        return switch (mix) {
+            case SNAPSHOTS -> drawLittle(random);
+            case HISTORY -> drawMuch(random);
+            default -> drawAny(random);
+        };
+    }
+
+    private static KeepingOptions drawMuch(SeededRandom random) {
+        long instances = random.chance(0.8) ? Long.MAX_VALUE : random.logBetween(200, 600);
+        return new KeepingOptions(new Retention(instances, Long.MAX_VALUE, Long.MAX_VALUE), random.logBetween(2, 32), 2,
+                random.chance(0.3) ? random.logBetween(1_000_000_000L, 10_000_000_000L) : 0);
+    }
+
     /** Learners keep a few snapshots' worth of the log, and many objects need it. */
-    static KeepingOptions drawLittle(SeededRandom random) {
+    private static KeepingOptions drawLittle(SeededRandom random) {
         return new KeepingOptions(new Retention(random.logBetween(10, 100), Long.MAX_VALUE, Long.MAX_VALUE),
                 random.logBetween(2, 8), random.pick(2, 3), random.logBetween(300_000_000L, 3_000_000_000L));
     }
 
-    static KeepingOptions draw(SeededRandom random) {
+    private static KeepingOptions drawAny(SeededRandom random) {
         Retention retention = new Retention(
                 random.chance(0.7) ? random.logBetween(10, 1_000) : Long.MAX_VALUE,
                 random.chance(0.2) ? random.logBetween(10_000, 2_000_000) : Long.MAX_VALUE,

@@ -11,12 +11,13 @@ import io.synod.simulation.random.SeededRandom;
  * @param wrongShare how often, of 1, a learner gives another a batch that was not decided, where acceptors show which
  *     was
  * @param checkpointDamageNanosMean between bits that flip in checkpoints
+ * @param history what else threatens the stored history
  */
 public record LearnerFaultOptions(
         long fullNanosMean, long failureNanosMean, long otherLogNanosMean, double wrongShare,
-        long checkpointDamageNanosMean) {
+        long checkpointDamageNanosMean, HistoryOptions history) {
 
-    public static final LearnerFaultOptions NONE = new LearnerFaultOptions(0, 0, 0, 0, 0);
+    public static final LearnerFaultOptions NONE = new LearnerFaultOptions(0, 0, 0, 0, 0, HistoryOptions.NONE);
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -28,9 +29,9 @@ public record LearnerFaultOptions(
         long full = nanosMean(random, often);
         long failure = nanosMean(random, often);
         // Acceptors would take the only learner's other log for the right one.
-        long otherLog = cluster.layout().learners() == 1 ? 0 : nanosMean(random, often);
+        long otherLog = cluster.layout().learners() == 1 || mix == Mix.HISTORY ? 0 : nanosMean(random, often);
         return new LearnerFaultOptions(full, failure, otherLog, often || random.chance(0.2) ? 0.3 : 0,
-                nanosMean(random, often));
+                nanosMean(random, often), mix == Mix.HISTORY ? HistoryOptions.draw(random) : HistoryOptions.NONE);
     }
 
     private static long nanosMean(SeededRandom random, boolean often) {

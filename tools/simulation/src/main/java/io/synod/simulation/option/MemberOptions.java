@@ -36,7 +36,8 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
     }
 
     static MemberOptions draw(SeededRandom random, Mix mix, ClusterOptions cluster) {
-        boolean changes = isDrawn(random.fork("changes"), mix, Mix.MEMBERS, mix == Mix.RECOVERIES ? 0.5 : 0.3);
+        boolean changes = isDrawn(random.fork("changes"), mix, Mix.MEMBERS, mix == Mix.RECOVERIES ? 0.5 : 0.3)
+                || (mix == Mix.HISTORY && random.fork("changes").chance(0.6));
         // What learners keep in memory alone can be continued by no other log.
         boolean recovers = isDrawn(random.fork("recovers"), mix, Mix.RECOVERIES, 0.15) && !cluster.learnerMemory();
         boolean upgrades = isDrawn(random.fork("upgrades"), mix, Mix.OPERATIONS, 0.15);

@@ -21,6 +21,11 @@ public enum Mix {
     /** Acceptors that store little, and a learner that goes down and never returns: values are decided all the same. */
     FULL,
     /**
+     * Learners that keep much or all of the log while bits flip, files vanish and peers' calls fail. Some have small
+     * disks or none. Members change, and users are those of {@link #ERASURES}.
+     */
+    HISTORY,
+    /**
      * Five acceptors of whom two promise and four decide, and leaders that fail before what they propose is decided: an
      * instance keeps values of several ballots, each at few acceptors.
      */
@@ -72,6 +77,6 @@ public enum Mix {
 
     /** Whether an operator erases streams in every run. These runs are shorter. */
     boolean hasErasures() {
-        return this == ERASURES || this == SNAPSHOTS;
+        return this == ERASURES || this == HISTORY || this == SNAPSHOTS;
     }
 }

@@ -48,7 +48,7 @@ public record Options(
         // Sometimes minutes, so that datagrams replayed very late meet a cluster that has moved on.
         long faultyNanos = (mix == Mix.BROAD || mix == Mix.RECOVERIES) && random.chance(0.03) ? 240 * SECOND
                 : (mix.hasErasures() ? random.between(10, 20) : random.between(25, 45)) * SECOND;
-        Mix like = !mix.isAboutStreams() || mix == Mix.SNAPSHOTS ? mix
+        Mix like = !mix.isAboutStreams() || mix == Mix.SNAPSHOTS || mix == Mix.HISTORY ? mix
                 : random.fork("like").pick(Mix.BROAD, Mix.OPERATIONS, Mix.RECOVERIES, Mix.SESSIONS,
                         Mix.SESSIONS, Mix.STORES, Mix.MEMBERS, Mix.TRIMMING);
         Mix drawn = switch (like) {
@@ -76,6 +76,11 @@ public record Options(
     private Options as(Mix own, MemberOptions ownMembers) {
         return new Options(seed, own, faultyNanos, cluster, network, disk, faults, learnerFaults, load,
                 ownMembers, applications);
+    }
+
+    /** Whether a learner keeps its log on a disk. */
+    public boolean hasDisk(int learner) {
+        return !cluster.learnerMemory() && !learnerFaults.history().inMemory().contains(learner);
     }
 
     /** Returns the options as text for a reader. */

@@ -42,7 +42,7 @@ public record WorkloadOptions(
                 pattern,
                 switch (mix) {
                     case DUELS, LEFTOVERS, REJOINS -> random.logBetween(5_000_000, 50_000_000);
-                    case ERASURES, SNAPSHOTS -> random.logBetween(50_000_000, 300_000_000);
+                    case ERASURES, HISTORY, SNAPSHOTS -> random.logBetween(50_000_000, 300_000_000);
                     case SESSIONS, STREAMS -> random.logBetween(20_000_000, 200_000_000);
                     default -> random.logBetween(few ? 150_000_000 : 40_000_000, 2_000_000_000)
                             * (pattern == Pattern.BURSTS ? 8 : 1);
