@@ -140,7 +140,8 @@ class CatchUpTests {
         catchUp.onHolding("a", Holdings.from(1));
 
         assertThat(step()).endsWith(SECOND).contains(new Explain(15, "a answers 503, and holds instances 1 to 100; b"
-                + " fails (Connection refused). Bring back a learner or a former directory that has the instance. If no"
+                + " fails (Connection refused). Bring back a learner that has the instance, or give a backup or a"
+                + " former directory to 'synod repair --from'. If no"
                 + " copy is left, a restart with paxos.learner.skip-through=40 gives"
                 + " up instances 15 to 40, and deletes instances 1 to 14 from this learner"));
         nowNanos = CatchUp.RETRY_NANOS;

@@ -20,6 +20,7 @@ public enum FileKind {
     CONFIGURED("store/configured"),
     ERASURES("store/erasures"),
     ORIGINS("store/stream-origins"),
+    SCRUB("store/scrub"),
     CHECKED_FILES("store/checked-files"),
     CHECKPOINT_NOTES("checkpoint-notes"),
     WAL("store/engine/\\d+\\.log"),
@@ -53,7 +54,7 @@ public enum FileKind {
     public static final Set<FileKind> OF_AN_INDEX = Set.copyOf(EnumSet.range(INDEX_SST, INDEX_NOTES));
 
     /** These folders of a data directory have the layout of a data directory again. */
-    private static final Pattern COPY = Pattern.compile("^(former-\\d+|backup/[^/]+|set-aside-[^/]+/learner)/");
+    private static final Pattern COPY = Pattern.compile("^((former|remnant)-\\d+|backup/[^/]+|set-aside-[^/]+/learner)/");
 
     private final Pattern path;
 

@@ -122,24 +122,23 @@ class KeptHistoryTests {
     }
 
     @Test
-    void k6AnEmptiedLearnerKeepsWhatLiesBeforeItsPeersDamageUntilAnOperatorGivesItUp() throws Exception {
-        try (InProcessCluster cluster = cluster(2)) {
-            cluster.submit(VALUES_OF_A_SNAPSHOT);
-            trimAll(cluster, FIRST);
+    void k6ALearnerWaitsAtALostRangeUntilAnOperatorGivesItUpAndThenLacksNothingElse() throws Exception {
+        try (InProcessCluster cluster = cluster(3)) {
+            leaveThirdBehind(cluster, VALUES_OF_A_SNAPSHOT);
             cluster.stop(FIRST);
             cluster.stop(SECOND);
             flipBitInLog(SECOND);
-            cluster.wipe(FIRST);
             cluster.start(SECOND);
-            cluster.start(FIRST);
-            assertWaits(cluster, FIRST, "in a damaged store");
-            assertThat(cluster.node(FIRST).learner().log().last()).isBetween(1L, 8_000L);
+            cluster.start(THIRD);
 
-            Matcher advice = Pattern.compile("learner.skip-through=(\\d+)").matcher(detail(cluster, FIRST));
+            assertWaits(cluster, THIRD, "except for instance");
+            assertThat(cluster.node(THIRD).learner().log().last()).isBetween(1L, 8_000L);
+            Matcher advice = Pattern.compile("learner.skip-through=(\\d+)").matcher(detail(cluster, THIRD));
             assertThat(advice.find()).isTrue();
-            restart(cluster, FIRST, advice.group());
-            assertThat(cluster.read(FIRST)).endsWith(cluster.submitted().getLast());
-            assertThat(first(cluster, FIRST)).isEqualTo(Long.parseLong(advice.group(1)) + 1);
+            restart(cluster, THIRD, advice.group());
+
+            until(() -> cluster.node(THIRD).learner().held().holding().sound()
+                    .equals(cluster.node(SECOND).learner().held().holding().sound()));
         }
     }
 
@@ -147,6 +146,7 @@ class KeptHistoryTests {
     void k7AStoreInWhichABackupHasFoundDamageDoesNotCountAsACopy() throws Exception {
         try (InProcessCluster cluster = cluster(2)) {
             cluster.submit(VALUES_OF_A_SNAPSHOT);
+            cluster.refuse("/peer/records", 503);
             awaitPresent(cluster, SECOND);
             cluster.stop(SECOND);
             flipBitInLog(SECOND);
@@ -154,7 +154,7 @@ class KeptHistoryTests {
             assertThatThrownBy(() -> cluster.node(SECOND).learner().backups().take("nightly"))
                     .hasMessageContaining("cannot be read");
 
-            assertThatThrownBy(() -> remove(cluster, FIRST, false)).hasMessageContaining("in a damaged store");
+            assertThatThrownBy(() -> remove(cluster, FIRST, false)).hasMessageContaining("except for instance");
         }
     }
 

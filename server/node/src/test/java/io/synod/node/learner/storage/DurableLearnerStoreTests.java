@@ -429,19 +429,24 @@ class DurableLearnerStoreTests {
     }
 
     /**
-     * F04: where the log is sorted already, a damaged part is refused when it is needed, and never taken for an end.
+     * K11: a store goes back to what it can replay, and everything sound after that stays in its remnant.
      */
     @Test
-    void aFlippedBitInASortedFileIsRefusedByTheReplayOrByWhoReadsIt() throws IOException {
+    void aFlippedBitInTheReplayedPartCostsOnlyItsBlock() throws IOException {
+        List<Delivered> delivered;
         try (StoreRig rig = StoreRig.open(directory())) {
-            rig.append(200, 500);
+            delivered = rig.append(200, 500);
         }
         Path file = StoreRig.file(directory(), ".sst");
         for (int part = 1; part < 10; part++) {
             Path flipped = StoreRig.copy(directory(), temporary.resolve("flipped-" + part));
             StoreRig.flipBit(flipped.resolve(directory().relativize(file).toString()), part * Files.size(file) / 10);
-            assertThatThrownBy(() -> StoreRig.open(flipped)).isInstanceOf(StoreUnusableException.class)
-                    .hasMessageContaining("is damaged");
+            try (StoreRig rig = StoreRig.open(flipped);
+                    StoreCopy remnant =
+                            StoreCopy.open(Remnants.in(flipped).getFirst(), LogEngine.ROCKS, StoreRig.LOG, null)) {
+                assertThat(delivered).filteredOn(one -> !one.equals(remnant.read(one.instance()))).hasSizeBetween(1, 9);
+                assertThat(rig.state.position()).isEqualTo(remnant.holding().holes().first() - 1);
+            }
         }
     }
 
