@@ -1,4 +1,4 @@
-import { parseExactly, stringifyExactly } from './exact-json.js';
+import { parseAndWarn, stringifyExactly } from './exact-json.js';
 
 /** Converts between the application's values and the bytes in the log. */
 export interface Codec<T> {
@@ -23,10 +23,10 @@ export const bytes: Codec<Uint8Array> = {
 };
 
 /**
- * Stores what `JSON.stringify` makes of a value. It refuses to lose content, such as that of a Map, or the last digits
- * of a 64-bit integer. Decoded values are not checked against any type.
+ * Stores what `JSON.stringify` makes of a value. It refuses to lose content, such as that of a Map, and warns once if
+ * reading rounds a 64-bit integer. Decoded values are not checked against any type.
  */
 export const json: Codec<unknown> = {
   encode: stringifyExactly,
-  decode: (data) => parseExactly(utf8.decode(data)),
+  decode: (data) => parseAndWarn(utf8.decode(data)),
 };

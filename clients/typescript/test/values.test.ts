@@ -9,18 +9,38 @@ const decode = (text: string | Uint8Array) => synod.json.decode(Buffer.from(text
 
 test('json refuses to lose content', () => {
   for (const x of [
-    NaN, -Infinity, 1n, new Map([[1, 2]]), new Set([1]).values(), new Error('e'), new Date(NaN), [undefined],
-    new Uint8Array(1), Promise.resolve(), runInNewContext('new Set([1])') as unknown,
+    NaN, -Infinity, 1n, new Map([[1, 2]]), new Set([1]).values(), new Error('e'), new Date(NaN), [() => 1],
+    Float32Array.of(NaN), new DataView(new ArrayBuffer(1)),
+    Promise.resolve(), runInNewContext('new Set([1])') as unknown,
   ]) assert.throws(() => synod.json.encode({ x }), TypeError);
-  for (const text of ['9007199254740993', '["\\\\",-1152921504606846976]', '1e999']) {
-    assert.throws(() => decode(text), RangeError);
-  }
 });
 
-test('json keeps what it can hold', () => {
+test('json keeps what it can hold', (t) => {
+  t.mock.method(console, 'warn', () => assert.fail('nothing is rounded'));
   const kept = [2 ** 53, 2 ** 60, 1e300, 0.1 + 0.2, 0, null, '"9007199254740993'];
   assert.deepEqual(decode(synod.json.encode(kept)), kept);
   assert.equal(synod.json.encode({ at: new Date(0), none: undefined }), '{"at":"1970-01-01T00:00:00.000Z"}');
+});
+
+for (const [index, text] of ['9007199254740993', '["\\\\",-1152921504606846976]', '1e999'].entries()) {
+  test(`json reads ${text}, and warns once`, async (t) => {
+    const warn = t.mock.method(console, 'warn', () => undefined);
+    // Each copy of the module has its own first warning.
+    const copy = await import(`../src/exact-json.js?${index}`) as { parseAndWarn(text: string): unknown };
+    copy.parseAndWarn(text);
+    copy.parseAndWarn(text);
+    assert.equal(warn.mock.callCount(), 1);
+    assert.deepEqual(decode(text), JSON.parse(text));
+  });
+}
+
+test('json writes empty cells, typed arrays and the members of an error', (t) => {
+  const warn = t.mock.method(console, 'warn', () => undefined);
+  assert.equal(synod.json.encode([undefined, Float32Array.of(1, 2), Object.assign(new Error(), { code: 7 })]),
+    '[null,{"0":1,"1":2},{"code":7}]');
+  assert.equal(warn.mock.callCount(), 0);
+  assert.equal(synod.json.encode(Object.assign(new Error('e'), { code: 7 })), '{"code":7}');
+  assert.match(String(warn.mock.calls[0]?.arguments[0]), /without its message/);
 });
 
 test('bytes, also of another realm, are stored as they were at the call', async (t) => {
