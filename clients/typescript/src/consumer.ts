@@ -115,8 +115,6 @@ export class Consumer<T> {
     const { signal, onUnavailable } = options;
     const terms = { ...this.#times, signal, onUnavailable, owner: `${cluster.transport.processName()}/${random}` };
     while (!signal?.aborted && !appender.isClosing) {
-      // The application has not asked for this end, so the code after its call must not run.
-      if (this.work.isWindingUp) await new Promise(() => undefined);
       const claim = new Claim(this.calls, terms);
       await this.work.holding(claim, async () => {
         const granted = await claim.acquire();

@@ -11,5 +11,5 @@ export * from './api.js';
  * @throws InvalidRequestError, AuthError, UnavailableError
  */
 export function connect<T = unknown>(connectionString: string, options: ConnectOptions<T> = {}): Promise<Log<T>> {
-  return Log.connect(connectionString, options, (address, tokens) => new NodeTransport(address, tokens), exitGuard());
+  return Log.connect(connectionString, options, (address, tokens) => new NodeTransport(address, tokens), exitGuard);
 }

@@ -7,6 +7,7 @@ import { mockCluster, range, until } from './mock.js';
 
 const APPEND = 'for (let n = 0; n < 500; n++) log.append(n);';
 const KILL = "process.kill(process.pid, 'SIGTERM');";
+const FLUSH = `process.once('SIGTERM', () => log.flush().then(() => { ${KILL} }));`;
 
 /** Runs a program that has a `log` and its `url`. */
 async function run(t: TestContext, body: string, inWorker = false) {
@@ -23,9 +24,7 @@ async function run(t: TestContext, body: string, inWorker = false) {
 for (const [way, body, status] of [
   ['the last line', APPEND, 0],
   ['an event with the name of a signal', `process.on('SIGINT', () => {}); ${APPEND} process.emit('SIGINT');`, 0],
-  ['a signal', APPEND + KILL, 'SIGTERM'],
-  ['a signal to two copies', `const other = await (await import('synod-client')).connect(url);
-    for (let n = 0; n < 500; n++) (n % 2 ? log : other).append(n); ${KILL}`, 'SIGTERM'],
+  ['a signal whose listener flushes', FLUSH + APPEND + KILL, 'SIGTERM'],
 ] as const) {
   test(`appends are stored after ${way}`, async (t) => {
     const { mock, said, end } = await run(t, body);
@@ -37,7 +36,7 @@ for (const [way, body, status] of [
   ['process.exit', 'process.exit(0);', 0],
   ['an uncaught error', 'throw new Error();', 1],
   ['the exit of a worker', 'process.exit(0);', 0],
-  ['a listener that raises its signal again', `process.once('SIGTERM', () => { ${KILL} }); ${KILL}`, 'SIGTERM'],
+  ['a listener that exits', `process.once('SIGTERM', () => process.exit(7)); ${KILL}`, 7],
 ] as const) {
   test(`appends are reported at ${way}`, async (t) => {
     const { said, end } = await run(t, APPEND + body, way.includes('worker'));
@@ -52,18 +51,20 @@ test('a signal is left to a listener of the application', async (t) => {
   assert.deepEqual([mock.values.length, end], [500, 7]);
 });
 
-test('a signal stores the position of a consumer, and releases it', async (t) => {
+test('a listener that aborts a consumer stores its position, and releases it', async (t) => {
   const { mock, end } = await run(t, `await log.appendAll([0, 1, 2, 3]);
+    const stop = new AbortController();
+    process.once('SIGTERM', () => stop.abort());
     await log.consumer('c').forEach(async ({ value }) => {
       if (value === 2) { ${KILL} await new Promise((resolve) => setTimeout(resolve, 200)); }
-    });
+    }, { signal: stop.signal });
     process.exit(3);`);
-  assert.deepEqual([mock.consumers.get('c'), mock.owners.of('c').holder, end], ['2:3', undefined, 'SIGTERM']);
+  assert.deepEqual([mock.consumers.get('c'), mock.owners.of('c').holder, end], ['2:3', undefined, 3]);
 });
 
 test('await using stores appends and positions, and leaves no listener', async (t) => {
   const { mock, open } = await mockCluster(t);
-  const listeners = process.listenerCount('SIGTERM');
+  const listeners = process.listenerCount('exit');
   mock.add(0);
   {
     await using log = await open();
@@ -73,5 +74,5 @@ test('await using stores appends and positions, and leaves no listener', async (
     void log.append(1);
   }
   assert.deepEqual([mock.values, mock.consumers.has('c')], [range(2), true]);
-  assert.equal(process.listenerCount('SIGTERM'), listeners);
+  assert.equal(process.listenerCount('exit'), listeners);
 });
