@@ -38,14 +38,20 @@ TERMINATED = {
     "thread": CONNECT + f"threading.Thread(target=lambda: (fill(), {KILL})).start(); time.sleep(9)",
     "asyncio": AIO + f"    {KILL}; await asyncio.sleep(9)\nasyncio.run(main())",
     "asyncio that ends": AIO + f"    {KILL}\nasyncio.run(main())",
+    "asyncio with keys": AIO.replace("submit(n)", "submit(n, key='k' if n == 49 else None)")
+    + f"        if n == 48: await log.flush()\n    {KILL}\nasyncio.run(main())",
+    "asyncio in a thread": CONNECT
+    + AIO
+    + f"    {KILL}; time.sleep(9)\nthreading.Thread(target=asyncio.run, args=[main()]).start(); time.sleep(9)",
+    "handler that was put back": CONNECT
+    + f"signal.signal(signal.SIGTERM, signal.signal(signal.SIGTERM, print)); fill(); {KILL}",
     "gevent": GEVENT + CONNECT + f"fill(); {KILL}; time.sleep(9)",
 }
 PROGRAMS = {
     "earlier handler": "signal.signal(signal.SIGTERM, fill)\n" + CONNECT + KILL,
-    "handler that calls ours": CONNECT
-    + f"ours = signal.signal(signal.SIGTERM, lambda *given: ours(*given)); {KILL}; time.sleep(0.3); fill()",
     "signal given back": CONNECT
-    + "fill(); log.close(); assert (signal.getsignal(signal.SIGTERM), signal.set_wakeup_fd(-1)) == (0, -1)",
+    + "fill(); log.close(); import _signal\n"
+    + "assert (type(_signal.getsignal(signal.SIGTERM)), signal.set_wakeup_fd(-1)) == (int, -1)",
     "child terminated at once": f"os.register_at_fork(after_in_child=lambda: {KILL})\n"
     + FORK
     + "if os.fork(): assert os.wait()[1] == signal.SIGTERM; time.sleep(0.3); fill()",
@@ -109,6 +115,31 @@ def test_sigterm_in_an_outage_says_what_is_left(tmp_path: Path, url: str, hosts:
     status, said = run(tmp_path, url, "import synod; synod._exit._GRACE_SECONDS = 0.2\n" + TERMINATED["plain"])
     assert status == -signal.SIGTERM
     assert "50 appends are left without an outcome" in said
+
+
+@pytest.mark.parametrize("event", ["call", "return"])
+@pytest.mark.parametrize("function", ["_gather", "append_json", "_on_written", "_remove"])
+def test_sigterm_amid_a_batch_writes_it_once(
+    tmp_path: Path, url: str, stored: MockLog, function: str, event: str
+) -> None:
+    program = f"""import synod
+async def main():
+    log = synod.aio.connect(url)
+    sys.setprofile(lambda frame, event, _: (frame.f_code.co_name, event) == {(function, event)} and {KILL})
+    await asyncio.gather(*map(log.append, range(50)))
+asyncio.run(main())"""
+    assert run(tmp_path, url, program) == (-signal.SIGTERM, "")
+    assert stored.values() == list(range(50))
+
+
+@pytest.mark.parametrize("start", ["{}", "threading.Thread(target=lambda: {}).start(); time.sleep(9)"])
+@pytest.mark.parametrize(
+    "call", ["log.consumer('c').for_each(handle)", "asyncio.run(synod.aio.connect(url).consumer('c').for_each(handle))"]
+)
+def test_sigterm_releases_a_waiting_consumer(tmp_path: Path, url: str, stored: MockLog, start: str, call: str) -> None:
+    program = f"log.append(1)\ndef handle(_): threading.Timer(0.2, lambda: {KILL}).start()\n"
+    assert run(tmp_path, url, CONNECT + program + start.format(call)) == (-signal.SIGTERM, "")
+    assert ("c" in stored.consumers, stored.owners.of["c"].owner) == (True, None)
 
 
 def test_a_loop_that_is_not_shut_down_leaves_an_error(tmp_path: Path, url: str) -> None:

@@ -79,6 +79,11 @@ class Cluster:
             while clients:
                 await clients.pop().aclose()
 
+    def take_over(self) -> None:
+        """Leaves behind what belongs to a halted event loop: the connections, and the supplier of tokens."""
+        self._idle = {host: [] for host in self._idle}
+        self._tokens = Tokens(self._tokens.token, None, self.timeout)
+
     def _take_client(self, host: str) -> httpx.AsyncClient:
         if self._idle[host]:
             return self._idle[host].pop()
@@ -300,8 +305,9 @@ class _Race(Generic[R]):
 
 
 async def cancel(tasks: Iterable[asyncio.Task[Any]]) -> None:
-    """Cancels tasks, and waits until they have ended."""
-    await asyncio.gather(*[task for task in list(tasks) if task.cancel() or task.done()], return_exceptions=True)
+    """Cancels tasks, and waits until they have ended. Those of another loop were halted by SIGTERM."""
+    own = [task for task in tasks if task.get_loop() is asyncio.get_running_loop()]
+    await asyncio.gather(*[task for task in own if task.cancel() or task.done()], return_exceptions=True)
 
 
 def _unreachable(error: Exception) -> HostError:

@@ -13,13 +13,14 @@ from functools import cache
 from typing import Any
 
 from ._cluster import ClosedError
-from ._native import Latch
+from ._native import unpatched
 from ._session import Session
 from ._sigterm import SigtermGuard
 from ._thread import LoopThread
 
 _GRACE_SECONDS = 5.0
 """Half of the time that Docker gives a container to stop."""
+_REPORT_SECONDS = 1.0
 
 # A forked process keeps its parent's sessions here for good. Finalizing them would take the parent's sockets out of
 # the epoll instance that both processes share.
@@ -95,51 +96,55 @@ def _watch_worker(_process: object) -> None:
         multiprocessing.util.Finalize(None, finalize, exitpriority=100)
 
 
-def _terminate(end: Callable[[], None]) -> None:
-    global _exiting_process
-    _exiting_process = os.getpid()
-    if os.getpid() == 1:
-        # SIGTERM does not end the first process of a container. Until SIGKILL comes, each submit waits for its outcome.
-        return
-    busy = [one for one in _own_sessions() if (one.writer.pending or one.claims) and one.bridge.loop.is_running()]
-
-    def finish() -> None:
-        try:
-            _await_wind_down(busy)
-            for session in _own_sessions():
-                session.writer.report_abandoned()
-        finally:
-            end()
-
-    with suppress(RuntimeError):
-        if asyncio.get_running_loop() in [session.bridge.loop for session in busy]:
-            # The signal has interrupted the loop that has to do the work.
-            threading.Thread(target=finish, name="synod-exit").start()
-            return
-    finish()
-
-
-def _await_wind_down(sessions: list[Session[Any]]) -> None:
-    tasks: dict[Session[Any], asyncio.Task[None]] = {}
-
-    def begin(session: Session[Any]) -> None:
-        tasks[session] = asyncio.create_task(session.wind_down(stops_consumers=True))
-
-    def is_over(session: Session[Any]) -> bool:
-        # A loop that shuts down cancels the task, and then closes the session.
-        task = tasks.get(session)
-        return session not in _sessions or (task is not None and task.done() and not task.cancelled())
-
-    for session in sessions:
-        with suppress(RuntimeError):
-            session.bridge.loop.call_soon_threadsafe(begin, session)
+def _terminate() -> None:
+    """Runs while the application is halted."""
+    busy = [session for session in _own_sessions() if session.writer.pending or session.claims]
     seconds = _GRACE_SECONDS
     if multiprocessing.current_process().daemon:
         # SIGTERM is the ordinary end of such a worker, as after `with Pool()`, and no SIGKILL follows.
-        seconds += max((session.cluster.timeout for session in sessions), default=0)
+        seconds += max((session.cluster.timeout for session in busy), default=0)
+    _wait([_begin_wind_down(session) for session in busy], seconds)
+    _wait([_begin(session.writer.report_abandoned) for session in _own_sessions()], _REPORT_SECONDS)
+
+
+def _begin_wind_down(session: Session[Any]) -> Callable[[], bool]:
+    """Returns a function that says whether the work is over."""
+
+    async def take_over() -> None:
+        session.writer.take_over()
+        await session.wind_down(stops_consumers=True)
+
+    if not isinstance(session.bridge, LoopThread):
+        # The application's event loop would also run the application's tasks.
+        return _begin(lambda: asyncio.SelectorEventLoop().run_until_complete(take_over()))
+    with suppress(RuntimeError):
+        work = asyncio.run_coroutine_threadsafe(session.wind_down(stops_consumers=True), session.bridge.loop)
+        return lambda: work.done() or session not in _sessions
+    return lambda: True
+
+
+def _begin(work: Callable[[], None]) -> Callable[[], bool]:
+    """Gives work a thread of its own, since it may need a lock that a halted thread holds. So may `Thread.start`."""
+    is_over = False
+
+    def run() -> None:
+        nonlocal is_over
+        try:
+            work()
+        finally:
+            is_over = True
+
+    # Python starts no thread while it exits.
+    with suppress(RuntimeError):
+        unpatched("_thread", "start_new_thread")(run, ())
+        return lambda: is_over
+    return lambda: True
+
+
+def _wait(works: list[Callable[[], bool]], seconds: float) -> None:
     deadline = time.monotonic() + seconds
-    while not all(map(is_over, sessions)) and time.monotonic() < deadline:
-        Latch().wait(0.01)
+    while not all(is_over() for is_over in works) and time.monotonic() < deadline:
+        unpatched("time", "sleep")(0.002)
 
 
 _sigterm = SigtermGuard(_terminate)

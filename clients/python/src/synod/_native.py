@@ -1,6 +1,5 @@
 """Threads and waits that also work in a signal handler, under gevent, and while Python exits."""
 
-import _thread
 import asyncio
 import concurrent.futures
 import os
@@ -25,6 +24,16 @@ def has_greenlets() -> bool:
     return _gevent() is not None
 
 
+def unpatched(module: str, name: str) -> Any:
+    """Returns a member of the standard library as it is without gevent."""
+    gevent = _gevent()
+    return gevent.monkey.get_original(module, name) if gevent else getattr(sys.modules[module], name)
+
+
+class OwnThread(threading.Thread):
+    """A thread of the client, which goes on when SIGTERM halts the application."""
+
+
 def start_thread(serve: Callable[[], None]) -> threading.Thread | None:
     """Starts a daemon thread of the operating system. Under gevent there is no object for it.
 
@@ -32,7 +41,7 @@ def start_thread(serve: Callable[[], None]) -> threading.Thread | None:
     """
     gevent = _gevent()
     if gevent is None:
-        thread = threading.Thread(target=serve, name="synod", daemon=True)
+        thread = OwnThread(target=serve, name="synod", daemon=True)
         thread.start()
         return thread
 
@@ -71,7 +80,7 @@ class Latch:
             self.open = lambda: hub.loop.run_callback_threadsafe(event.set)
             self.wait = event.wait
         else:
-            lock = (gevent.monkey.get_original("_thread", "allocate_lock") if gevent else _thread.allocate_lock)()
+            lock = unpatched("_thread", "allocate_lock")()
             lock.acquire()
             self.open = lock.release
             self.wait = lambda seconds: lock.acquire(timeout=seconds)
@@ -95,7 +104,7 @@ async def in_thread(name: str, work: Callable[[], R]) -> R:
             answer.set_exception(error)
 
     try:
-        threading.Thread(target=call, name=name, daemon=True).start()
+        OwnThread(target=call, name=name, daemon=True).start()
     except RuntimeError:
         # Python starts no thread while it exits, which is when a log that was left open writes its last appends.
         call()

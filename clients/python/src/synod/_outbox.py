@@ -36,6 +36,8 @@ class Ticket:
     deadline: float = math.inf
     is_awaited: bool = False
     """Whether a caller waits for the outcome, or has got it."""
+    may_be_written: bool = False
+    """Whether a batch has carried the append, so that `recover` must not put it into another."""
     outcome: Position | SynodError | None = None
     settled: asyncio.Event | None = None
     """Made by the first task that waits for the outcome."""
@@ -90,6 +92,14 @@ class Outbox:
         self.in_flight.clear()
         self._window = 1
 
+    def recover(self, tickets: list[Ticket]) -> None:
+        """Takes all open tickets, and queues those again that a call had in its hands when it was halted."""
+        queued = set(self.waiting)
+        batched = {ticket for batch in self._batches.values() for ticket in batch.tickets}
+        self.waiting = deque(
+            one for one in tickets if one in queued or not (one in batched or one.may_be_written or one.outcome)
+        )
+
     def next_frame(self) -> str | None:
         """Returns the frame to send now, if there is one."""
         if len(self.in_flight) >= self._window:
@@ -103,6 +113,8 @@ class Outbox:
         else:
             number = next(number for number in self._batches if number not in self.in_flight)
         batch = self._batches[number]
+        for ticket in batch.tickets:
+            ticket.may_be_written = True
         batch.open_attempts += 1
         self.in_flight.add(number)
         values = ",".join([ticket.append.values for ticket in batch.tickets])
@@ -149,11 +161,11 @@ class Outbox:
 
     def _on_written(self, number: int, log: str, instance: int, index: int) -> None:
         self._window = _IN_FLIGHT_MAX
-        tickets = self._remove(number).tickets
+        tickets = self._batches[number].tickets
         for ticket in tickets:
             ticket.outcome = Position(log, instance, index)
             index += ticket.append.count
-        self._settle(tickets)
+        self._settle(self._remove(number).tickets)
 
     def _on_problem(self, number: int, error: SynodError | HostError) -> HostError | None:
         batch = self._batches[number]

@@ -41,6 +41,11 @@ class Pipeline:
         self._may_send.set()
         self._has_work.set()
 
+    def take_over(self) -> None:
+        """Lets another event loop call `run`, with the same keys."""
+        self._may_send = asyncio.Event()
+        self._has_work = asyncio.Event()
+
     async def run(self) -> None:
         while True:
             seconds = await self._await_work() - self._clock.now()

@@ -33,7 +33,7 @@ class Tokens:
         self._supplier = supplier
         # The supplier gets less time than a call, so that its silence is not blamed on the hosts.
         self._supply_seconds = min(_SUPPLY_SECONDS_MAX, timeout / 2)
-        self._token = fixed
+        self.token = fixed
         self._asked_at = -math.inf
         self.number = 0
         """How many tokens the supplier has given."""
@@ -41,7 +41,7 @@ class Tokens:
         """The latest question to the supplier."""
 
     def authorization(self) -> dict[str, str]:
-        return {} if self._token is None else {"Authorization": f"Bearer {self._token}"}
+        return {} if self.token is None else {"Authorization": f"Bearer {self.token}"}
 
     def is_fresh(self) -> bool:
         return monotonic() - self._asked_at < _FRESH_SECONDS
@@ -79,6 +79,6 @@ class Tokens:
             return token_error(
                 "the supplier of tokens must return printable ASCII without blanks, and without 'Bearer'"
             )
-        self._token = token
+        self.token = token
         self.number += 1
         return None

@@ -206,8 +206,22 @@ class Writer:
         """Logs what no call is left to raise."""
         if failed := self._take_unseen():
             logger.error("At least %d submitted appends have failed, the first with %r", len(failed), failed[0].outcome)
-        if count := len(self._open) + len(self._offered):
+        if count := sum(ticket.outcome is None for ticket in self._open.copy()) + len(self._offered):
             logger.error("The log was not closed, and %d appends are left without an outcome", count)
+
+    def take_over(self) -> None:
+        """Goes on in the running loop. The former loop is halted for good, at any line."""
+        self._loop = asyncio.get_running_loop()
+        self._settled = asyncio.Event()
+        self._post_turns = asyncio.Semaphore(_POSTS_MAX)
+        self._cluster.take_over()
+        self._pipeline.take_over()
+        self._outbox.recover([ticket for ticket in self._open if ticket.append.key is None])
+        self._start_pipeline()
+        for ticket in self._open:
+            ticket.settled = None
+            if ticket.append.key is not None and ticket.outcome is None:
+                self._start_post(ticket, ticket.append.key, open_attempts=1)
 
     def refuse_more(self) -> None:
         if not self.is_closing:
