@@ -121,7 +121,7 @@ class LastAppendsTests {
                 System.getProperty("java.class.path"), Application.class.getName(), ending.name(), where)
                 .redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try (AutoCloseable _ = application::destroyForcibly) {
-            application.waitFor();
+            assertThat(application.waitFor()).as("exit status").isEqualTo(ending == Ending.SIGTERM ? 143 : 0);
         }
         return Files.readString(output);
     }
