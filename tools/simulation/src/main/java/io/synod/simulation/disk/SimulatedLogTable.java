@@ -57,9 +57,11 @@ final class SimulatedLogTable implements LogTable {
 
     @Override
     public Loaded load() {
+        // The table gives up a snapshot that it cannot load, and the next purge removes it.
+        List.copyOf(files.damagedSnapshots)
+                .forEach(instance -> files.dropSnapshots(files.snapshots.subMap(instance, true, instance, true)));
         NavigableMap<Long, Integer> lengths = new TreeMap<>();
         files.snapshots.forEach((instance, record) -> lengths.put(instance, record.length));
-        lengths.keySet().removeAll(files.damagedSnapshots);
         return new Loaded(files.commit, files.logId, files.first, files.last(), new TreeMap<>(files.marks), lengths,
                 new TreeMap<>(files.erasures));
     }

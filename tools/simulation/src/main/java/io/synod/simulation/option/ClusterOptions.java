@@ -118,13 +118,13 @@ public record ClusterOptions(
         return new ClusterOptions(
                 layout,
                 drawQuorums(random, acceptors, mix),
-                mix == Mix.SESSIONS ? random.between(2, 3) : random.between(1, 3),
+                mix == Mix.SESSIONS ? random.between(2, 3) : random.between(1, mix == Mix.HISTORY ? 1 : 3),
                 mix == Mix.FORMING
                         || (mix != Mix.CRASHES && mix != Mix.FULL && !changes && (rejoins || !restless)
                                 && random.chance(0.4)),
                 random.pick(ProtocolLimits.DATAGRAM_BYTES_MIN, 1_472, 1_472, 8_972, ProtocolLimits.DATAGRAM_BYTES_MAX),
                 random.pick(1_024, 20_000, 100_000),
-                (restless ? 20 : random.pick(50, 100, 100, 200, 200)) * 1_000_000L,
+                (restless ? 20 : mix == Mix.HISTORY ? 200 : random.pick(50, 100, 100, 200, 200)) * 1_000_000L,
                 floor,
                 new SessionLimits(
                         floor.sessionsMax() + random.pick(0, 1, 1_000),
@@ -147,7 +147,7 @@ public record ClusterOptions(
                 random.chance(0.3) && mix != Mix.FULL && mix != Mix.STORES && mix != Mix.OPERATIONS && !skips,
                 mix == Mix.FULL || mix == Mix.HISTORY ? 0 : excludeNanos(random.fork("exclude")),
                 random.logBetween(5L, mix == Mix.HISTORY ? 80L : skips ? 15L : 500L),
-                random.fork("sealed").chance(0.2),
+                mix != Mix.HISTORY && random.fork("sealed").chance(0.2),
                 KeepingOptions.draw(random.fork("keeping"), mix));
     }
 

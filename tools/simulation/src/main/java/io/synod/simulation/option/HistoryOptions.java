@@ -24,13 +24,13 @@ public record HistoryOptions(long damageNanosMean, double failedCallShare, List<
 
     /** Learner 0 always has a large disk. */
     static HistoryOptions draw(SeededRandom random) {
-        return new HistoryOptions(random.logBetween(SECOND / 3, 6 * SECOND), random.pick(0.0, 0.1, 0.4),
+        return new HistoryOptions(random.logBetween(SECOND / 4, 3 * SECOND), random.pick(0.0, 0.1, 0.4),
                 someLearners(random), someLearners(random), random.logBetween(8_000, 60_000),
                 random.logBetween(2_000, 8_000));
     }
 
     private static List<Integer> someLearners(SeededRandom random) {
-        double share = random.pick(0.0, 0.0, 0.3, 0.7);
+        double share = random.pick(0.0, 0.3, 0.7);
         return Stream.of(1, 2, 3, 4).filter(_ -> random.chance(share)).toList();
     }
 }

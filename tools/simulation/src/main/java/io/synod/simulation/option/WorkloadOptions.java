@@ -47,12 +47,12 @@ public record WorkloadOptions(
                     default -> random.logBetween(few ? 150_000_000 : 40_000_000, 2_000_000_000)
                             * (pattern == Pattern.BURSTS ? 8 : 1);
                 },
-                (int) random.logBetween(4, 200),
-                random.chance(0.7) ? 200 : cluster.valueBytesMax(),
+                (int) random.logBetween(4, mix == Mix.HISTORY ? 8 : 200),
+                random.chance(0.7) || mix == Mix.HISTORY ? 200 : cluster.valueBytesMax(),
                 random.between(5, 60) * 1_000_000_000L,
                 random.chance(0.5) ? Long.MAX_VALUE : random.logBetween(20_000_000, 5_000_000_000L),
                 random.chance(0.4) ? random.pick(0.1, 0.5, 0.9) : 0,
-                readNanosMean(random.fork("reads"), mix),
+                mix == Mix.HISTORY ? 0 : readNanosMean(random.fork("reads"), mix),
                 usesStreams(random.fork("uses streams"), mix) ? streams(random.fork("streams"), cluster) : 0,
                 !mix.hasErasures() ? 0
                         : random.fork("erasures").logBetween(300_000_000, 4_000_000_000L)
