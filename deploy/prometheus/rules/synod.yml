@@ -135,6 +135,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot read some of what it stored"
 
+      - alert: SynodTooFewCopies
+        expr: max by (cluster) (paxos_learner_history_missing_copies) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A range of the log lacks {{ $value }} of its copies"
+
+      - alert: SynodHistoryLost
+        expr: max by (cluster) (paxos_learner_history_lost_instances) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "No member has {{ $value }} of the instances that the cluster keeps"
+
+      # A scrub rests for at most a day, and reads 8 MiB a second. Before its first pass has ended, the start counts.
+      - alert: SynodScrubOverdue
+        expr: >-
+          time() - (paxos_learner_scrub_end_time_seconds > 0
+          or paxos_learner_scrub_end_time_seconds + process_start_time_seconds)
+          > 2 * (86400 + paxos_learner_log_bytes / 8388608)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not checked its whole store for days"
+
       - alert: SynodLogsDiffer
         expr: paxos_learner_stopped{reason=~"hash_differs|two_values"} == 1
         labels: {severity: critical}

@@ -396,6 +396,33 @@ tests:
           - exp_labels: {severity: "critical", instance: "learner-0"}
             exp_annotations: {summary: "learner-0 cannot read some of what it stored"}
 
+  # A copy is healed within minutes. Later one stays missing, and then a range is lost.
+  - interval: 1m
+    input_series:
+      - series: 'paxos_learner_history_missing_copies{instance="learner-0"}'
+        values: '1x9 0 1x30'
+      - series: 'paxos_learner_history_missing_copies{instance="learner-1"}'
+        values: '0x41'
+      - series: 'paxos_learner_history_lost_instances{instance="learner-0"}'
+        values: '0x34 6x6'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SynodTooFewCopies
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: SynodTooFewCopies
+        exp_alerts:
+          - exp_labels: {severity: "warning"}
+            exp_annotations: {summary: "A range of the log lacks 1 of its copies"}
+      - eval_time: 30m
+        alertname: SynodHistoryLost
+        exp_alerts: []
+      - eval_time: 37m
+        alertname: SynodHistoryLost
+        exp_alerts:
+          - exp_labels: {severity: "critical"}
+            exp_annotations: {summary: "No member has 6 of the instances that the cluster keeps"}
+
   # Learners that stopped, for one reason or another.
   - interval: 5s
     input_series:

@@ -90,6 +90,9 @@ function show(cluster, now) {
   $('latency').textContent = millis(client);
   $('flight').textContent = leader ? count(leader.role.inFlightInstances) : '–';
   $('subscribers').textContent = `${count(cluster.subscribers)} of ${count(cluster.subscribersMax)}`;
+  const { copies } = cluster;
+  tell('copies', !copies || copies.count >= copies.wanted ? '' : copies.count ? 'warn' : 'bad',
+    !copies ? '–' : copies.uncounted ? `at least ${copies.count}` : `${copies.count} of ${copies.wanted}`);
   const stored = withRole(cluster, 'acceptor').map((a) => a.role?.storedInstances).filter((n) => n != null);
   const lags = withRole(cluster, 'learner').map((l) => l.lag).filter((n) => n != null);
   plots.add(Math.round(Date.now() / 1000), {
@@ -142,6 +145,12 @@ function tables(cluster) {
         log.retentionAgeMillis && age(log.retentionAgeMillis)].filter(Boolean).join(', ') || 'everything',
       log.usedBytes == null ? '' : size(log.usedBytes), log.freeBytes == null ? 'in memory' : size(log.freeBytes)],
     remark: eventsGo(log),
+  }));
+  const scrubbing = withRole(cluster, 'learner').filter((l) => l.view?.history?.scrub);
+  table('scrubs', ['', 'last scrub ended', 'present scrub', 'instances healed'], scrubbing, ({ node, role, view: { history } }) => ({
+    cells: [node, history.scrub.endedAt ? clock(history.scrub.endedAt) : 'none yet',
+      history.scrub.percent == null ? '–' : `${history.scrub.percent} %`, count(history.healedInstances)],
+    remark: history.holes && [role.damage ? 'bad' : '', `${role.damage ? 'Unreadable' : 'Given up'}: ${history.holes.replaceAll(',', ', ')}`],
   }));
 }
 

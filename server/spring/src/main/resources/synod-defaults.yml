@@ -61,7 +61,7 @@ management:
       isolated-json-mapper: false
     web:
       exposure:
-        include: health, info, metrics, prometheus, integrationgraph, loggers, paxos, rejoin, members, trim, backup, continue
+        include: health, info, metrics, prometheus, integrationgraph, loggers, paxos, rejoin, members, trim, backup, continue, scrub, repair
   endpoint:
     health:
       # Its details are shown to all, or to who has a token, as paxos.security.tokens says.

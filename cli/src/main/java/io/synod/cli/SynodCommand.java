@@ -28,6 +28,8 @@ import io.synod.cli.members.UpgradeCommand;
 import io.synod.cli.recovery.RecoverCommand;
 import io.synod.cli.recovery.RestoreCommand;
 import io.synod.cli.remote.AccessOption;
+import io.synod.cli.repair.RepairCommand;
+import io.synod.cli.repair.ScrubCommand;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ContainerMemory;
 import io.synod.cli.shared.ExitStatus;
@@ -83,6 +85,7 @@ public final class SynodCommand implements Runnable {
             LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, StreamsCommand.class,
             EraseCommand.class, ErasuresCommand.class, RetentionCommand.class, ConsumersCommand.class,
             ObjectsCommand.class, ExportCommand.class, ImportCommand.class, RejoinCommand.class,
+            ScrubCommand.class, RepairCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class,
             SecretsCommand.class, RunCommand.class, CompletionCommand.class, VersionCommand.class, HelpCommand.class);

@@ -64,11 +64,16 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns whether the cluster takes values and every service is healthy. A learner that lags still counts as
-     * healthy.
+     * Returns whether the cluster takes values, every service is healthy, and no copy of the log is lacked. A learner
+     * that lags still counts as healthy.
      */
     public boolean isHealthy() {
-        return takesValues() && services.stream().allMatch(ServiceReport::isHealthy);
+        return takesValues() && services.stream().allMatch(ServiceReport::isHealthy) && history().problem().isEmpty();
+    }
+
+    /** Counts the copies of the log. */
+    public HistoryHealth history() {
+        return new HistoryHealth(with(RoleType.LEARNER));
     }
 
     long voting() {

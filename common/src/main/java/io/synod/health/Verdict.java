@@ -79,7 +79,9 @@ public record Verdict(Level level, String title, String text) {
                 return new Verdict(Level.BAD, learner.name() + " delivers no more.", learner.whyStopped() + ".");
             }
         }
-        return ofWorking(now, before, leader);
+        HistoryHealth history = now.history();
+        return history.lost().isEmpty() ? ofWorking(now, before, leader)
+                : new Verdict(Level.BAD, "History is lost.", history.problem());
     }
 
     private static Verdict withoutLeader(ClusterReport now, List<ServiceReport> lateLeaders) {
@@ -113,12 +115,16 @@ public record Verdict(Level level, String title, String text) {
         }
         List<ServiceReport> lacking =
                 now.services().stream().filter(service -> !shortcoming(service, leader).isEmpty()).toList();
-        if (lacking.isEmpty()) {
+        String copies = now.history().problem();
+        if (lacking.isEmpty() && copies.isEmpty()) {
             return ofComplete(now, leader);
         }
         // A member may be down for days, which must not hide a stuck consumer.
-        return new Verdict(Level.WARN, "Working, not complete.", (list(lacking, service -> shortcoming(service, leader))
-                + "." + advice(now) + " " + ConsumerHealth.stuck(now)).strip());
+        String further = (copies + " " + ConsumerHealth.stuck(now)).strip();
+        return lacking.isEmpty() ? new Verdict(Level.WARN, "Too few copies.", further)
+                : new Verdict(Level.WARN, "Working, not complete.",
+                        (list(lacking, service -> shortcoming(service, leader)) + "." + advice(now) + " " + further)
+                                .strip());
     }
 
     /** Judges a cluster whose services are all well. */

@@ -24,7 +24,8 @@ public final class ClusterOption {
 
     private static final String DATA_VARIABLE = "SYNOD_DATA";
     private static final String FILE = "cluster.properties";
-    private static final Pattern COMMAND = Pattern.compile("\\./synod (rejoin|recover|status|trim|members|tail)\\b");
+    private static final Pattern COMMAND =
+            Pattern.compile("\\./synod (rejoin|recover|repair|status|trim|members|tail)\\b");
 
     @Option(
             names = "--data",

@@ -1,6 +1,7 @@
 package io.synod.cli.remote;
 
 import io.synod.acceptor.view.AcceptorView;
+import io.synod.answer.HistoryStatus;
 import io.synod.answer.NodeDescriptor;
 import io.synod.answer.NodeDescriptor.ClusterInfo;
 import io.synod.answer.NodeDescriptor.KeyInfo;
@@ -91,6 +92,12 @@ public final class NodeView {
 
     public @Nullable LearnerView learner() {
         return learner;
+    }
+
+    /** Returns null without a learner, and for a learner in memory or of a version before 0.6.0. */
+    public HistoryStatus.@Nullable ScrubStatus scrub() {
+        HistoryStatus history = descriptor.history();
+        return history == null ? null : history.scrub();
     }
 
     public @Nullable ClientView client() {

@@ -1,5 +1,6 @@
 package io.synod.cli.status;
 
+import io.synod.answer.HistoryStatus;
 import io.synod.answer.LogSummary;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
@@ -25,8 +26,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The answers of a cluster's processes at one moment.
@@ -194,6 +197,19 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
         table.print(out);
         notes().forEach(out::println);
         out.flush();
+    }
+
+    /** Returns a line about the copies of the log, and one about the scrubs; none without a learner on a disk. */
+    List<String> historyLines() {
+        StringJoiner scrubs = new StringJoiner("; ", "Last scrub: ", "").setEmptyValue("");
+        for (ServiceState service : services) {
+            HistoryStatus.ScrubStatus scrub = service.view().scrub();
+            if (scrub != null) {
+                scrubs.add(service.name() + (scrub.endedAt() == null ? " none yet" : " ended " + scrub.endedAt())
+                        + (scrub.percent() == null ? "" : ", now at " + scrub.percent() + " %"));
+            }
+        }
+        return Stream.of(report().history().note(), scrubs.toString()).filter(line -> !line.isEmpty()).toList();
     }
 
     private static String orDash(long value) {

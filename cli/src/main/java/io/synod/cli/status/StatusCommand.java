@@ -35,9 +35,11 @@ import picocli.CommandLine.Spec;
         "Shows the cluster's health, what to do about any problem, and the state of each process.",
         "For each process it shows which proposer leads, and the instance up to which the process knows the log to be "
                 + "decided. For a learner, that is the last delivered instance. For an acceptor it also shows the "
-                + "number of stored instances.",
-        "The exit status is 0 if there is a leader and all processes run and do their work, even if a learner is "
-                + "behind. It is 5 if no process runs or answers, and 1 otherwise. With --ready it is 0 if the "
+                + "number of stored instances. The last lines say how many copies the least protected range of the "
+                + "log has, and when each learner's last scrub ended.",
+        "The exit status is 0 if there is a leader, all processes run and do their work, and no copy of the log is "
+                + "missing, even if a learner is behind. "
+                + "It is 5 if no process runs or answers, and 1 otherwise. With --ready it is 0 if the "
                 + "cluster takes values, and 1 if not."
 })
 public final class StatusCommand implements Callable<Integer> {
@@ -223,6 +225,7 @@ public final class StatusCommand implements Callable<Integer> {
             now.print(new PrintWriter(table));
             out.print(hint(table.toString()));
             remarks.forEach(out::println);
+            now.historyLines().forEach(out::println);
         }
         out.flush();
     }

@@ -1,7 +1,10 @@
 package io.synod.cli.status;
 
+import io.synod.answer.HistoryCopies;
+import io.synod.answer.HistoryStatus;
 import io.synod.cli.cluster.ServiceProcess;
 import io.synod.health.ClusterReport;
+import io.synod.health.HistoryHealth;
 import io.synod.health.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,16 @@ final class StatusJson {
         ArrayNode notes = json.putArray("notes");
         state.notes().forEach(notes::add);
         remarks.forEach(notes::add);
+        HistoryHealth history = report.history();
+        HistoryCopies copies = history.copies();
+        if (copies == null) {
+            json.putNull("copies");
+        } else {
+            json.putObject("copies").put("count", copies.count()).put("wanted", copies.wanted())
+                    .put("uncounted", copies.uncounted()).put("firstInstance", copies.firstInstance())
+                    .put("lastInstance", copies.lastInstance());
+        }
+        json.put("lost", history.lost().toString()).put("givenUp", history.givenUp().toString());
         return json.toString();
     }
 
@@ -40,6 +53,11 @@ final class StatusJson {
                 .put("leader", known(state.leaderOf(service))).put("instance", known(service.instance()))
                 .put("stored", known(service.stored())).put("trimmed", known(service.trimmed()))
                 .put("lag", known(state.report().lag(service.report())));
+        HistoryStatus history = service.view().descriptor().history();
+        HistoryStatus.ScrubStatus scrub = service.view().scrub();
+        json.put("holes", history == null ? null : history.holes())
+                .put("scrubEndedAt", scrub == null ? null : scrub.endedAt())
+                .put("scrubPercent", scrub == null ? null : scrub.percent());
     }
 
     private static @Nullable Long known(long value) {

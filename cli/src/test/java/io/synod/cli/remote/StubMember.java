@@ -50,7 +50,7 @@ public final class StubMember implements AutoCloseable {
     }
 
     /** Lets a handler answer the requests to one path. */
-    void serve(String path, HttpHandler handler) {
+    public void serve(String path, HttpHandler handler) {
         server.createContext(path, handler);
     }
 

@@ -100,6 +100,12 @@ public record LearnerView(
         acceptors = List.copyOf(acceptors);
     }
 
+    /** Returns this view with another account of the damage. */
+    public LearnerView withDamage(@Nullable String shown) {
+        return new LearnerView(state, detail, shown, logId, storageId, delivered, values, held, level, known,
+                valueSource, sessions, keys, windowBytes, patienceMicros, acceptors, erasure, counters);
+    }
+
     /** How many instances are known to be decided and not delivered. */
     public long gapInstances() {
         return Math.max(0, known - delivered);

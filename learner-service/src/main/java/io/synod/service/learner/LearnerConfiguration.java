@@ -7,6 +7,8 @@ import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.endpoint.BackupEndpoint;
 import io.synod.boot.endpoint.LocalCalls;
+import io.synod.boot.endpoint.RepairEndpoint;
+import io.synod.boot.endpoint.ScrubEndpoint;
 import io.synod.boot.endpoint.TrimEndpoint;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.PropertyValues;
@@ -61,6 +63,11 @@ public class LearnerConfiguration {
     }
 
     @Bean
+    HistoryMetrics historyMetrics(LearnerPart learner) {
+        return new HistoryMetrics(learner.repairs(), learner.storeProbe());
+    }
+
+    @Bean
     ConsumerMetrics consumerMetrics(LearnerPart learner) {
         return new ConsumerMetrics(learner.summaries());
     }
@@ -109,6 +116,16 @@ public class LearnerConfiguration {
                 return running;
             }
         };
+    }
+
+    @Bean
+    ScrubEndpoint scrubEndpoint(LocalCalls calls) {
+        return new ScrubEndpoint(calls);
+    }
+
+    @Bean
+    RepairEndpoint repairEndpoint(LocalCalls calls) {
+        return new RepairEndpoint(calls);
     }
 
     @Bean

@@ -76,9 +76,6 @@ final class LearnerMetrics implements MeterBinder {
             Gauge.builder("paxos.learner.stopped", this, self -> self.read(view -> view.state() == reason ? 1 : 0))
                     .tag("reason", reason.name().toLowerCase(Locale.ROOT)).strongReference(true).register(registry);
         }
-        Gauge.builder("paxos.learner.store.damaged", store, stored -> stored.damage() == null ? 0 : 1)
-                .strongReference(true)
-                .register(registry);
         gauge(registry, "paxos.learner.sessions", LearnerView::sessions);
         gauge(registry, "paxos.learner.keys", LearnerView::keys);
         counter(registry, "paxos.learner.keys.forgotten", view -> view.counters().keysForgotten());

@@ -87,7 +87,8 @@ class ManagementTests {
     @Test
     void springBootLinksEachEndpoint() throws Exception {
         assertThat(JsonMapper.shared().readTree(send(management, "GET /actuator", TOKEN).body()).path("_links")
-                .propertyNames()).contains("paxos", "trim", "members", "backup", "rejoin", "continue", "health");
+                .propertyNames()).contains("paxos", "trim", "members", "backup", "rejoin", "continue", "scrub",
+                        "repair", "health");
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class ClusterHandler implements Handler {
                 abilities.canTrim(), abilities.clientServices().getAsInt(), subscribers.getAsInt(),
                 abilities.subscribersMax(), present.number(), look.members(),
                 new Cluster.Verdict(verdict.level().label(), verdict.title(), verdict.text()),
-                look.report().leaderName(), look.decideMillis(), look.clientMillis());
+                look.report().leaderName(), look.decideMillis(), look.clientMillis(), look.report().history().copies());
         // The views of the members are trees of Jackson, which only its mapper writes.
         request.json(HttpURLConnection.HTTP_OK, JsonMapper.shared().writeValueAsBytes(cluster));
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -176,6 +177,7 @@ public final class ClusterView {
     /** Returns what a page needs of a view. The transport and the peers stay out. */
     private static JsonNode essence(JsonNode view) {
         ObjectNode essence = JSON.createObjectNode().set("loop", view.path("loop")).set("roles", view.path("roles"));
-        return view.has("log") ? essence.set("log", view.path("log")) : essence;
+        Stream.of("log", "history").filter(view::has).forEach(part -> essence.set(part, view.path(part)));
+        return essence;
     }
 }

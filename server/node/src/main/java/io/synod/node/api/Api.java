@@ -12,7 +12,8 @@ public final class Api {
 
     public static final CallTable TABLE = new CallTable(
             Stream.of(SubmitApi.ALL, ReadApi.ALL, ConsumerApi.ALL, ErasureApi.ALL, RetentionApi.ALL, CheckpointApi.ALL,
-                    OperatorApi.ALL, NodeApi.ALL, PeerApi.ALL, ConnectionApi.ALL).flatMap(List::stream).toList());
+                    OperatorApi.ALL, RepairApi.ALL, NodeApi.ALL, PeerApi.ALL, ConnectionApi.ALL)
+                    .flatMap(List::stream).toList());
 
     private Api() {}
 }

@@ -1,5 +1,6 @@
 package io.synod.node.api;
 
+import io.synod.answer.HistoryCopies;
 import io.synod.answer.JsonDoc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,9 @@ public record Cluster(
         @JsonDoc("The time until a quorum has accepted what the leader proposes; null if it decided nothing in the last"
                 + " five seconds") @Nullable Double decideMillis,
         @JsonDoc("The time from sending a value to its delivery, at the slowest client-service that had a value decided"
-                + " in the last five seconds") @Nullable Double clientMillis) {
+                + " in the last five seconds") @Nullable Double clientMillis,
+        @JsonDoc(value = "The copies of the least protected range of the log; null while no disk has an instance",
+                optional = true) @Nullable HistoryCopies copies) {
 
     /** A verdict in the form that {@code synod status} gives it too. */
     public record Verdict(

@@ -115,6 +115,7 @@ public final class LearnerPart implements RolePart {
     private final DiskWatch diskWatch;
     private final LearnerOutputs outputs;
     private final LearnerProbe probe;
+    private final RepairCalls repairCalls;
 
     /**
      * Builds the part, and opens the checkpoints.
@@ -197,7 +198,8 @@ public final class LearnerPart implements RolePart {
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
-        this.probe = new LearnerProbe(role, configuration.quorums());
+        this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
+        this.repairCalls = new RepairCalls(repairs, store, configuration, scheduler);
     }
 
     /**
@@ -324,7 +326,7 @@ public final class LearnerPart implements RolePart {
     }
 
     public StoreProbe storeProbe() {
-        return new LearnerStoreProbe(store());
+        return new LearnerStoreProbe(store(), repairs.holdings());
     }
 
     public CommitTimes commitTimes() {
@@ -429,6 +431,10 @@ public final class LearnerPart implements RolePart {
         return repairs;
     }
 
+    public RepairCalls repairCalls() {
+        return repairCalls;
+    }
+
     /** Serves the learners that catch up from this one. */
     public PeerServer peerServer() {
         return peerServer;
@@ -462,6 +468,7 @@ public final class LearnerPart implements RolePart {
     @Override
     public void stop() {
         readIndexes.end("the node is about to end");
+        repairCalls.close();
         catchUp.stop();
         repairs.stop();
         if (fetcher != null) {

@@ -5,6 +5,7 @@ import io.synod.learner.Learner;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.status.Condition;
 import io.synod.node.status.RoleProbe;
+import io.synod.node.status.StoreProbe;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import java.util.Locale;
@@ -15,10 +16,12 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
 
     private final Learner learner;
     private final Quorums quorums;
+    private final StoreProbe store;
     /** Once this is true, neither a burst of values nor the loss of the quorum makes all learners unready together. */
     private volatile boolean hasCaughtUp;
 
-    LearnerProbe(Learner learner, Quorums quorums) {
+    LearnerProbe(Learner learner, Quorums quorums, StoreProbe store) {
+        this.store = store;
         this.learner = learner;
         this.quorums = quorums;
     }
@@ -33,7 +36,8 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
         LearnerView view = learner.view(nowNanos);
         hasCaughtUp = (view.state() == LearnerView.State.CURRENT || view.state() == LearnerView.State.BEHIND)
                 && (hasCaughtUp || view.gapInstances() <= ClusterReport.LAG_INSTANCES_MAX && hearsQuorum(view));
-        return view;
+        // The role does not know which of its holes the cluster has given up.
+        return view.damage() == null ? view : view.withDamage(store.damage());
     }
 
     /** The number of acceptors may have changed since the quorums were configured. */

@@ -19,6 +19,7 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class LearnerRepairs {
     private @Nullable Scrubber scrubber;
     /** Only the store's thread uses this field once it runs. */
     private InstanceRanges holes = InstanceRanges.NONE;
+    private final AtomicReference<InstanceRanges> found = new AtomicReference<>(InstanceRanges.NONE);
 
     LearnerRepairs(Repairer repairer, PeerHoldings holdings, ErasureWalk walk) {
         this.repairer = repairer;
@@ -70,6 +72,7 @@ public final class LearnerRepairs {
     void onDamage(@Nullable StoreDamage damage) {
         InstanceRanges before = holes;
         holes = StoreDamage.holesOf(damage);
+        found.accumulateAndGet(holes, InstanceRanges::union);
         if (damage == null) {
             logger.info("The store has no holes any more");
         } else if (!holes.minus(before).isEmpty()) {
@@ -93,6 +96,15 @@ public final class LearnerRepairs {
     /** Returns what checks the store; null for a learner in memory. */
     public @Nullable Scrubber scrubber() {
         return scrubber;
+    }
+
+    /** Returns the instances that have been holes since the start, or since {@link #forgetHealed}. */
+    InstanceRanges found() {
+        return found.accumulateAndGet(holdings.own().holes(), InstanceRanges::union);
+    }
+
+    void forgetHealed() {
+        found.updateAndGet(before -> holdings.own().holes());
     }
 
     StoreTurn turn() {

@@ -1,18 +1,21 @@
 package io.synod.node.learner;
 
 import io.synod.learner.setup.StoreDamage;
+import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.storage.StorageState;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the learner's store in health. */
+/** Shows the learner's store in health. Holes that no learner has and an operator has given up are left out. */
 final class LearnerStoreProbe implements StoreProbe {
 
     private final LearnerStore store;
+    private final PeerHoldings holdings;
 
-    LearnerStoreProbe(LearnerStore store) {
+    LearnerStoreProbe(LearnerStore store, PeerHoldings holdings) {
+        this.holdings = holdings;
         this.store = store;
     }
 
@@ -34,6 +37,7 @@ final class LearnerStoreProbe implements StoreProbe {
     @Override
     public @Nullable String damage() {
         StoreDamage damage = store.damage();
-        return damage == null ? null : damage.text();
+        StoreDamage open = damage == null ? null : damage.without(holdings.census().givenUp());
+        return open == null ? null : open.text();
     }
 }

@@ -2,8 +2,8 @@ package io.synod.node.newlog;
 
 import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
-import io.synod.backup.FileSum;
 import io.synod.cluster.property.PaxosProperties;
+import io.synod.node.learner.call.UploadedFiles;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.part.NodeDescription;
@@ -16,9 +16,6 @@ import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +27,14 @@ final class StagedBackup {
 
     private final NodeDescription node;
     private final Path path;
+    private final UploadedFiles files;
     /** What the files were found to hold; null while they are not checked. */
     private @Nullable Continuation checked;
 
     StagedBackup(NodeDescription node) {
         this.node = node;
         this.path = node.learnerDirectory().resolve("restoring");
+        this.files = new UploadedFiles(path, node.properties().get(PaxosProperties.LEARNER_FREE_BYTES_MIN));
     }
 
     Path path() {
@@ -44,55 +43,19 @@ final class StagedBackup {
 
     void clear() throws IOException {
         checked = null;
-        StoreFiles.deleteTree(path);
+        files.clear();
     }
 
-    /**
-     * Takes one file.
-     *
-     * @param name the file's path in the backup
-     * @throws ProblemException if the name is none of a backup, the disk lacks room, or other bytes come than announced
-     */
+    /** See {@link UploadedFiles#put}. */
     void put(String name, long bytes, String sha256, InputStream body) throws IOException {
-        Path file = resolve(name);
-        requireRoom(bytes);
         checked = null;
-        Files.createDirectories(file.getParent());
-        if (!write(body, bytes, file).equals(sha256)) {
-            Files.delete(file);
-            throw ProblemException.badRequest(name + " came with other bytes than its checksum says");
-        }
+        files.put(name, bytes, sha256, body);
     }
 
-    /** @throws ProblemException if so many bytes would leave the learner too little room */
+    /** See {@link UploadedFiles#requireRoom}. */
     void requireRoom(long bytes) throws IOException {
-        long freeBytesMin = node.properties().get(PaxosProperties.LEARNER_FREE_BYTES_MIN);
-        if (StoreDirectory.freeBytes(path) - freeBytesMin < bytes) {
-            clear();
-            throw ProblemException.conflict(ProblemType.NO_ROOM, "the disk of " + node.learnerDirectory()
-                    + " has no room for " + bytes + " bytes of a backup beside "
-                    + PaxosProperties.LEARNER_FREE_BYTES_MIN);
-        }
-    }
-
-    private Path resolve(String name) {
-        try {
-            Path file = path.resolve(name).normalize();
-            if (BackupLayout.FOLDERS.stream().map(path::resolve)
-                    .anyMatch(folder -> file.startsWith(folder) && !file.equals(folder))) {
-                return file;
-            }
-        } catch (InvalidPathException e) {
-            // The refusal below also fits a name that this system allows no file to have.
-        }
-        throw ProblemException.badRequest("file must be a path below " + String.join(" or ", BackupLayout.FOLDERS));
-    }
-
-    /** Writes at most so many bytes, and returns their SHA-256. */
-    private static String write(InputStream body, long bytes, Path file) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            return FileSum.ofCopy(body, bytes, out).sha256();
-        }
+        checked = null;
+        files.requireRoom(bytes);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.synod.answer.NodeDescriptor.TransportInfo;
 import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.key.KeyFollower;
 import io.synod.node.ServerNode;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -57,14 +58,14 @@ public final class NodeReport {
     private final PeerDirectory peers;
     private final NodeViews views;
     private final KeyFollower keys;
-    private final @Nullable LogSummaries summaries;
+    private final @Nullable LearnerPart learner;
     private final Supplier<List<String>> clientServices;
 
     /** @param clientServices tells where client-services answer over HTTP at present */
     public NodeReport(ServerNode server, Supplier<List<String>> clientServices) {
         NodeCore core = server.core();
         UdpTransport transport = server.transport();
-        this.summaries = core.description().has(RoleType.LEARNER) ? server.learner().summaries() : null;
+        this.learner = core.description().has(RoleType.LEARNER) ? server.learner() : null;
         this.clientServices = clientServices;
         this.description = core.description();
         this.node = core.node();
@@ -81,12 +82,12 @@ public final class NodeReport {
         if (current != null) {
             current.roles().forEach((role, view) -> roles.put(NodeDescriptor.keyOf(role), view));
         }
-        LogSummaries.Recent recent = summaries == null ? null : summaries.recent();
+        LogSummaries.Recent recent = learner == null ? null : learner.summaries().recent();
         return new NodeDescriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
-                recent == null ? null : recent.summary());
+                recent == null ? null : recent.summary(), learner == null ? null : learner.repairCalls().status());
     }
 
     private NodeInfo nodeInfo() {

@@ -30,7 +30,7 @@ public final class ExposedEndpoints {
     static final String BASE = "/actuator/";
 
     private static final List<String> ROOTS = List.of(BASE + "paxos", BASE + "rejoin", BASE + "members", BASE + "trim",
-            BASE + "backup", BASE + "continue");
+            BASE + "backup", BASE + "continue", BASE + "scrub", BASE + "repair");
     /** No entry of the table has a path that begins with this prefix. */
     private static final String VACATED = "/vacated";
 

@@ -8,6 +8,8 @@ import io.synod.boot.endpoint.LocalCalls;
 import io.synod.boot.endpoint.MembersEndpoint;
 import io.synod.boot.endpoint.PaxosEndpoint;
 import io.synod.boot.endpoint.RejoinEndpoint;
+import io.synod.boot.endpoint.RepairEndpoint;
+import io.synod.boot.endpoint.ScrubEndpoint;
 import io.synod.boot.endpoint.TrimEndpoint;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.api.Api;
@@ -43,6 +45,7 @@ class ExposedEndpointsTests {
                 .withBean(PaxosEndpoint.class, calls).withBean(RejoinEndpoint.class, calls)
                 .withBean(MembersEndpoint.class, calls).withBean(TrimEndpoint.class, calls)
                 .withBean(BackupEndpoint.class, calls).withBean(ContinueEndpoint.class, calls)
+                .withBean(ScrubEndpoint.class, calls).withBean(RepairEndpoint.class, calls)
                 .run(context -> made.set(new HttpConfiguration().exposedEndpoints(
                         context.getBean(WebEndpointsSupplier.class), context.getBean(WebEndpointProperties.class),
                         context.getEnvironment())));
@@ -51,6 +54,13 @@ class ExposedEndpointsTests {
 
     private static boolean permits(ExposedEndpoints settings, String method, String path) {
         return settings.permits(Objects.requireNonNull(Api.TABLE.find(method, path)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"scrub,POST,/actuator/scrub", "repair,POST,/actuator/repair", "repair,PUT,/actuator/repair/file"})
+    void scrubsAndRepairsAreRestrictedByTheirOwnEndpoints(String endpoint, String method, String path) {
+        assertThat(permits(with("endpoint.trim.access", "none"), method, path)).isTrue();
+        assertThat(permits(with("endpoint." + endpoint + ".access", "read-only"), method, path)).isFalse();
     }
 
     @ParameterizedTest

@@ -313,6 +313,7 @@ class ErrorsIT {
                 "paxos.learner.storage=memory");
         expect("POST /actuator/backup 409", json(cluster, IN_MEMORY, "/actuator/backup", "{}"),
                 "paxos.learner.storage");
+        expect("POST /actuator/scrub 409", json(cluster, IN_MEMORY, "/actuator/scrub", "{}"), "paxos.learner.storage");
         expect("POST /actuator/trim 403", trim(cluster, IN_MEMORY, "1"), "paxos.learner.can-trim=true");
         expect("POST /actuator/trim 400", trim(cluster, LEARNER, "0"), "instance is '0'; must be a whole number");
         expect("POST /actuator/trim 409", trim(cluster, LEARNER, "1000000"), "acceptors cannot trim up to instance");

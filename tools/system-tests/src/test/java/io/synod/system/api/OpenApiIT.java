@@ -60,10 +60,10 @@ class OpenApiIT {
 
     /**
      * These are Spring Boot's list of links, the list that only this test exposes, the container's error page, and the
-     * call that only the command line may make.
+     * calls that only the command line may make.
      */
     private static final Set<String> NOT_DESCRIBED =
-            Set.of("/actuator", "/actuator/mappings", "/error", "/actuator/continue");
+            Set.of("/actuator", "/actuator/mappings", "/error", "/actuator/continue", "/actuator/repair");
 
     private final ApiDescription api = new ApiDescription();
     private final HttpClient http = HttpClient.newHttpClient();
@@ -264,6 +264,7 @@ class OpenApiIT {
     }
 
     private void operations() {
+        assertThat(call(200, "POST /actuator/scrub", "").path("pass").asLong()).isPositive();
         JsonNode backup = call(200, "POST /actuator/backup", "{\"copy\":\"c\"}");
         assertThat(backup.path("continues").asString())
                 .isEqualTo(backup.path("log").asString() + ":" + backup.path("instance").asLong());

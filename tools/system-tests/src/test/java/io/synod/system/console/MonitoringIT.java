@@ -98,13 +98,15 @@ class MonitoringIT {
     void everyAlertHasAUnitTestAndAParagraph() throws IOException {
         Requirement.PROMETHEUS.orSkip(getClass(), PrometheusProcess.isPossible());
         Commands.Ended rules = Commands.run(PROMTOOL_MAX,
-                List.of("promtool", "test", "rules", PROMETHEUS.resolve("tests/synod_test.yml").toString()));
+                List.of("promtool", "test", "rules", PROMETHEUS.resolve("tests/synod_test.yml").toString(),
+                        PROMETHEUS.resolve("tests/days_test.yml").toString()));
         assertThat(rules.exit()).as(rules.output()).isZero();
         Commands.Ended configuration = Commands.run(PROMTOOL_MAX,
                 List.of("promtool", "check", "config", PROMETHEUS.resolve("prometheus.yml").toString()));
         assertThat(configuration.exit()).as(configuration.output()).isZero();
 
-        String tests = read(PROMETHEUS.resolve("tests/synod_test.yml"));
+        String tests =
+                read(PROMETHEUS.resolve("tests/synod_test.yml")) + read(PROMETHEUS.resolve("tests/days_test.yml"));
         String monitoring = read(Path.of("docs/monitoring.md"));
         for (String alert : found(ALERT, read(PROMETHEUS.resolve("rules/synod.yml")))) {
             assertThat(tests).contains("alertname: " + alert + "\n        exp_alerts:\n");

@@ -60,6 +60,7 @@ public final class CheckpointStore {
     /** The store checks for room before each stretch of this many bytes. */
     private static final int ROOM_BYTES = 1 << 20;
 
+    private final AtomicLong damagedFiles = new AtomicLong();
     private final Path directory;
     private final Supplier<LogId> logId;
     private final LongSupplier room;
@@ -468,6 +469,11 @@ public final class CheckpointStore {
         }
     }
 
+    /** Returns how often {@link #check} has found damage. */
+    public long damagedFiles() {
+        return damagedFiles.get();
+    }
+
     /** Reads a whole checkpoint, sets it aside if it is damaged, and returns how many bytes that has read. */
     public long check(Checkpoint checkpoint) throws IOException {
         Path file = file(checkpoint.name(), checkpoint.instance());
@@ -475,6 +481,7 @@ public final class CheckpointStore {
             CheckpointFiles.requireReadable(file);
             return Files.size(file);
         } catch (CheckpointFiles.DamagedException e) {
+            damagedFiles.incrementAndGet();
             setAsideIfDamaged(checkpoint);
         } catch (NoSuchFileException e) {
             logger.debug("The checkpoint {} was deleted during a scrub", checkpoint);

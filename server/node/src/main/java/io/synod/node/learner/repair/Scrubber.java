@@ -89,6 +89,11 @@ public final class Scrubber implements Need {
         return bytes.get();
     }
 
+    /** Returns how many damaged snapshots and checkpoints were found since the start. */
+    public long damagedFiles() {
+        return store.healing().droppedSnapshots() + checkpoints.damagedFiles();
+    }
+
     @Override
     public Subject subject() {
         return Subject.SCRUB;

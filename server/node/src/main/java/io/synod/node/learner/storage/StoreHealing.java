@@ -28,6 +28,7 @@ public final class StoreHealing {
     private final StoredRecords records;
     private final KnownDamage damage;
     private final Supplier<LogExtent> extent;
+    private final AtomicLong droppedSnapshots = new AtomicLong();
 
     StoreHealing(StoreWork work, KnownDamage damage, Supplier<LogExtent> extent) {
         this.work = work;
@@ -114,9 +115,15 @@ public final class StoreHealing {
         for (long instance : lost) {
             log.error("The snapshot at instance {} was damaged, and is dropped. No value is lost with it", instance);
             work.commit(new LogChange.SnapshotDropped(instance));
+            droppedSnapshots.incrementAndGet();
         }
         damage.doubtSnapshots(false);
         return bytes.get();
+    }
+
+    /** Returns how many damaged snapshots were dropped since the start. */
+    public long droppedSnapshots() {
+        return droppedSnapshots.get();
     }
 
     /** Returns a damaged instance if it can be read after all; otherwise null, once no file has its bytes. */

@@ -1,0 +1,90 @@
+package io.synod.cli.repair;
+
+import io.synod.cli.cluster.DataOption;
+import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.JsonCalls;
+import io.synod.cli.remote.NodeResponse;
+import io.synod.cli.remote.Roster;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.status.ClusterState;
+import io.synod.cluster.ClusterFile;
+import io.synod.cluster.http.ServiceCalls;
+import io.synod.health.HistoryHealth;
+import io.synod.protocol.RoleType;
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster that {@code scrub} and {@code repair} work on, as the last look has found it. Not thread-safe. */
+final class RepairedCluster {
+
+    static final Duration ANSWER_MAX = Duration.ofMinutes(5);
+    private static final Duration LOOK_MAX = Duration.ofSeconds(10);
+
+    private final ClusterOption option;
+    private final ServiceCalls calls;
+    private Roster roster;
+
+    RepairedCluster(ClusterOption option) {
+        ClusterFile file = option.read();
+        this.option = option;
+        this.calls = option.calls(file);
+        this.roster = Roster.survey(file, calls, LOOK_MAX).requireReached();
+    }
+
+    void lookAgain() {
+        roster = Roster.survey(roster.file(), calls, LOOK_MAX);
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    HistoryHealth history() {
+        return ClusterState.ofMembers(roster).report().history();
+    }
+
+    JsonCalls callsTo(NodeResponse learner) {
+        return new JsonCalls(learner, calls);
+    }
+
+    /** Returns the learners but those in memory, unless there are no others. It returns at least one. */
+    List<NodeResponse> learners() {
+        List<NodeResponse> onDisk = roster.with(RoleType.LEARNER).stream()
+                .filter(one -> one.view().descriptor().history() == null || one.view().scrub() != null).toList();
+        return onDisk.isEmpty() ? List.of(roster.learner(null)) : onDisk;
+    }
+
+    /** Returns why a learner can neither scrub nor repair; null if it can. */
+    static @Nullable CommandFailure whyUnable(NodeResponse learner) {
+        if (!learner.hasView()) {
+            return new CommandFailure(learner.answer().wantsToken() ? ExitStatus.REFUSED : ExitStatus.UNREACHABLE,
+                    learner.node() + " " + learner.answer().problem() + JsonCalls.hint(learner.answer().status()));
+        }
+        return learner.view().scrub() != null ? null
+                : new CommandFailure(ExitStatus.REFUSED, learner.node() + (learner.view().descriptor().history() == null
+                        ? " runs a version before 0.6.0, which can neither scrub nor repair: upgrade it"
+                        : " keeps its log in memory (paxos.learner.storage), so it has no store to scrub or repair"));
+    }
+
+    /** @throws CommandFailure unless the answer is a success */
+    static JsonCalls.Answer require(JsonCalls learner, JsonCalls.Answer answer) {
+        if (answer.isOk()) {
+            return answer;
+        }
+        throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                learner + ": " + answer.problem() + (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
+                        ? "; management.endpoints.web.exposure.include must name scrub and repair there" : ""));
+    }
+
+    /** Returns the failure for instances that no answering learner has. */
+    CommandFailure unavailable() {
+        Path file = option.file();
+        String text = history().problem();
+        return new CommandFailure(history().lost().isEmpty() ? ExitStatus.UNREACHABLE : ExitStatus.GONE,
+                file == null ? DataOption.hint(text, option.directory()) : ClusterOption.hint(text, file));
+    }
+}

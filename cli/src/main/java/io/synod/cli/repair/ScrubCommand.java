@@ -1,0 +1,119 @@
+package io.synod.cli.repair;
+
+import io.synod.answer.HistoryStatus;
+import io.synod.answer.ScrubBegun;
+import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.JsonCalls;
+import io.synod.cli.remote.NodeResponse;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
+import io.synod.cli.shared.Progress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code synod scrub}: has learners check their stores now, and says what they find and heal. */
+@Command(name = "scrub", description = {
+        "Has the learners read all that they have stored, and heal what is damaged.",
+        "Learners also do that by themselves, but more slowly. The command waits for the pass and for the healing. If "
+                + "it is interrupted, the learners go on.",
+        "The exit status is 0 if all damage is healed or given up, and 6 if no member has some instances. Otherwise it "
+                + "is 3 if a learner cannot scrub, 4 if one makes no progress, and 5 if one does not answer."
+})
+public final class ScrubCommand implements Callable<Integer> {
+
+    private static final long LOOK_MILLIS = 500;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
+    private CommandSpec spec;
+
+    @Mixin
+    private final ClusterOption option = new ClusterOption();
+
+    @Option(names = {"-l", "--learner"}, paramLabel = "ID",
+            description = "The only learner (or replica) to scrub. Default: all that have a disk.")
+    private @Nullable Integer learner;
+
+    /** A learner that fails keeps no other from being checked. */
+    private final List<CommandFailure> failures = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+        RepairedCluster cluster = new RepairedCluster(option);
+        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        List<WatchedScrub> running = new ArrayList<>();
+        for (NodeResponse one : learner == null ? cluster.learners() : List.of(cluster.roster().learner(learner))) {
+            try {
+                running.add(begin(one, cluster.callsTo(one)));
+            } catch (CommandFailure e) {
+                failures.add(e);
+            }
+        }
+        while (!running.isEmpty()) {
+            progress.state(running.stream().map(WatchedScrub::state).collect(Collectors.joining("; ")));
+            Pause.millis(LOOK_MILLIS);
+            cluster.lookAgain();
+            progress.clear();
+            running.removeIf(scrub -> hasEnded(scrub, cluster));
+        }
+        if (!cluster.history().unavailable().isEmpty()) {
+            failures.addFirst(cluster.unavailable());
+        }
+        if (!failures.isEmpty()) {
+            throw new CommandFailure(failures.getFirst().status(),
+                    failures.stream().map(CommandFailure::getMessage).collect(Collectors.joining("\n")));
+        }
+        Stream.of(cluster.history().note(), cluster.history().problem()).filter(line -> !line.isEmpty())
+                .forEach(this::say);
+        return ExitStatus.OK.code();
+    }
+
+    private static WatchedScrub begin(NodeResponse learner, JsonCalls calls) {
+        HistoryStatus.ScrubStatus before = Objects.requireNonNull(statusOf(learner).scrub());
+        try {
+            JsonCalls.Answer answer = calls.post("/actuator/scrub", "{}", RepairedCluster.ANSWER_MAX);
+            return new WatchedScrub(learner.node(), RepairedCluster.require(calls, answer).as(ScrubBegun.class).pass(),
+                    before, System.nanoTime());
+        } catch (IOException e) {
+            throw calls.unreachable(e);
+        }
+    }
+
+    private boolean hasEnded(WatchedScrub scrub, RepairedCluster cluster) {
+        try {
+            if (!scrub.isOver(statusOf(cluster.roster().learner(scrub.node().id())), cluster.history().census(),
+                    System.nanoTime())) {
+                return false;
+            }
+            say(scrub.outcome());
+        } catch (CommandFailure e) {
+            failures.add(e);
+        }
+        return true;
+    }
+
+    private static HistoryStatus statusOf(NodeResponse learner) {
+        CommandFailure unable = RepairedCluster.whyUnable(learner);
+        if (unable != null) {
+            throw unable;
+        }
+        return Objects.requireNonNull(learner.view().descriptor().history());
+    }
+
+    private void say(String line) {
+        spec.commandLine().getOut().println(line);
+        spec.commandLine().getOut().flush();
+    }
+}

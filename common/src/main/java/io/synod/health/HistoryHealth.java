@@ -1,0 +1,132 @@
+package io.synod.health;
+
+import io.synod.answer.HistoryCopies;
+import io.synod.protocol.InstanceRanges;
+import io.synod.retention.Census;
+import io.synod.retention.Holding;
+import io.synod.retention.HoldingLines;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the copies of the log from the learners' reports, and says in words what is lacked. Immutable. */
+public final class HistoryHealth {
+
+    private final Map<String, Holding> holdings = new LinkedHashMap<>();
+    /** The learners that do not answer or have stopped. */
+    private final List<String> silent = new ArrayList<>();
+    /** The learners of an earlier version, which do not say what they hold. */
+    private final List<String> older = new ArrayList<>();
+    private final Census census;
+
+    HistoryHealth(List<ServiceReport> learners) {
+        for (ServiceReport learner : learners) {
+            Holding holding = holdingIn(learner.view());
+            if (learner.absence() != null || learner.hasStopped()) {
+                silent.add(learner.name());
+            } else if (holding == null) {
+                older.add(learner.name());
+            } else {
+                holdings.put(learner.name(), holding);
+            }
+        }
+        census = new Census(List.copyOf(holdings.values()), silent.size(), older.size());
+    }
+
+    private static @Nullable Holding holdingIn(ServiceView view) {
+        try {
+            return HoldingLines.read(
+                    IntStream.iterate(0, i -> i + 1).mapToObj(i -> view.text("/history/holding/" + i)).iterator());
+        } catch (IllegalArgumentException | NoSuchElementException ofAnotherVersion) {
+            return null;
+        }
+    }
+
+    public Census census() {
+        return census;
+    }
+
+    /** Returns what a learner holds; null if it is not counted. */
+    public @Nullable Holding holdingOf(String learner) {
+        return holdings.get(learner);
+    }
+
+    /** Returns the instances that no member has, and that nobody has given up. */
+    public InstanceRanges lost() {
+        return census.lost().minus(census.givenUp());
+    }
+
+    /** Returns the instances that are {@link #lost} unless a learner has them that is not counted. */
+    public InstanceRanges unavailable() {
+        return amongCounted().lost().minus(census.givenUp());
+    }
+
+    /** Returns the kept instances that no learner has, and whose loss an operator has accepted. */
+    public InstanceRanges givenUp() {
+        return amongCounted().lost().intersection(census.givenUp());
+    }
+
+    private Census amongCounted() {
+        return new Census(census.holdings(), 0, 0);
+    }
+
+    /**
+     * Says in sentences what the counted learners lack, and what happens about it; empty if they lack nothing. The copy
+     * of a silent learner is no subject here, since every verdict names that learner anyway.
+     */
+    public String problem() {
+        InstanceRanges lost = lost();
+        if (!lost.isEmpty()) {
+            return "No member has " + lost.inWords() + ". ./synod repair --from DIRECTORY fills the gap from a backup"
+                    + " or a set-aside store. Without one, accept the loss: restart the learners with"
+                    + " paxos.learner.skip-through=" + lost.last() + ".";
+        }
+        if (!unavailable().isEmpty()) {
+            return "No copy of " + unavailable().inWords() + " is within reach. Healing waits for "
+                    + Stream.concat(silent.stream().map(name -> name + " to come back"),
+                            older.stream().map(name -> name + " to be upgraded"))
+                            .collect(Collectors.joining(", or for "))
+                    + ".";
+        }
+        Census.Copies few = amongCounted().shortfall();
+        return few == null ? ""
+                : "The cluster has " + few.copies() + " of " + (few.wanted() + silent.size()) + " copies of "
+                        + InstanceRanges.of(few.range()).inWords() + ". That is being healed at "
+                        + lacking(few.range().first()) + ", and needs no command.";
+    }
+
+    private String lacking(long instance) {
+        return holdings.entrySet().stream().filter(one -> lackedBy(one.getValue()).contains(instance))
+                .map(Map.Entry::getKey).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the instances that a learner would store if it got them, and that acceptors do not give it. */
+    public static InstanceRanges lackedBy(Holding learner) {
+        return !learner.hasDisk() ? InstanceRanges.NONE
+                : InstanceRanges.of(learner.wantsEarlier() ? 1 : learner.first(),
+                        Math.max(learner.last(), learner.lack().behindThrough())).minus(learner.sound());
+    }
+
+    /** Returns the copies of the least protected range; null if no counted disk has an instance. */
+    public @Nullable HistoryCopies copies() {
+        Census.Copies least = census.leastProtected();
+        return least == null ? null : new HistoryCopies(least.copies(), least.wanted(), older.size(),
+                least.range().first(), least.range().last());
+    }
+
+    /** Says how many copies the least protected range has; empty if no counted disk has an instance. */
+    public String note() {
+        Census.Copies least = census.leastProtected();
+        return least == null ? ""
+                : "Copies of the least protected range: " + least.copies() + " of " + least.wanted() + " ("
+                        + InstanceRanges.of(least.range()).inWords() + ")"
+                        + (older.isEmpty() ? "" : "; of an earlier version, and not counted: ")
+                        + String.join(", ", older) + (givenUp().isEmpty() ? "" : "; given up: " + givenUp().inWords());
+    }
+}
