@@ -24,8 +24,11 @@ public final class WholenessCheck {
                 .reduce(InstanceRanges.NONE, InstanceRanges::union);
         for (HostedLearner member : members) {
             LogFiles table = member.disk().table();
-            InstanceRanges lacked =
-                    sound.intersection(InstanceRanges.of(firstKept(member), table.last())).minus(table.sound());
+            // A learner that waits can take only its next instance, since it must deliver in order.
+            boolean waits = member.learner().progress().needsPeer();
+            InstanceRanges due = waits ? InstanceRanges.of(table.first(), table.last() + 1)
+                    : InstanceRanges.of(firstKept(member), table.last());
+            InstanceRanges lacked = sound.intersection(due).minus(table.sound());
             if (!lacked.isEmpty()) {
                 return "K9: " + member.host() + " lacks " + lacked.inWords() + ", which a member has";
             }
@@ -35,6 +38,8 @@ public final class WholenessCheck {
             }
         }
         members.forEach(this::compare);
+        members.forEach(member -> around.faults()
+                .countHistory(member.learner().progress().needsPeer() ? "members left waiting" : "members compared"));
         return null;
     }
 

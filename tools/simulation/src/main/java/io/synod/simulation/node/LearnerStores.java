@@ -46,6 +46,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -383,17 +384,16 @@ public final class LearnerStores {
 
     /** Which member of a healed cluster lacks the newest snapshot of an object; null if none does. */
     public @Nullable String lackedSnapshot() {
-        return spread.obstacle(workingDisks());
+        return spread.obstacle(runningDisks().filter(member -> !member.learner().progress().needsPeer()).toList());
     }
 
     /** Which member of a healed cluster lacks a kept instance that another has; null if none does. */
     public @Nullable String lackedHistory() {
-        return new WholenessCheck(around).obstacle(workingDisks());
+        return new WholenessCheck(around).obstacle(runningDisks().toList());
     }
 
-    private List<HostedLearner> workingDisks() {
-        return members().stream().filter(member -> hasDisk(member.learner().id()) && member.log().stopped() == null
-                && !member.learner().progress().needsPeer()).toList();
+    private Stream<HostedLearner> runningDisks() {
+        return members().stream().filter(member -> hasDisk(member.learner().id()) && member.log().stopped() == null);
     }
 
     /** The running learners that belong to the cluster and its present log. */
