@@ -20,8 +20,10 @@ import io.synod.benchmarks.reading.StreamsBenchmark;
 import io.synod.benchmarks.reading.SubscribersBenchmark;
 import io.synod.benchmarks.stalls.StallsBenchmark;
 import io.synod.benchmarks.storage.ErasureBenchmark;
+import io.synod.benchmarks.storage.HealingBenchmark;
 import io.synod.benchmarks.storage.RecoverBenchmark;
 import io.synod.benchmarks.storage.ScaleBenchmark;
+import io.synod.benchmarks.storage.ScrubCostBenchmark;
 import io.synod.benchmarks.storage.SnapshotsBenchmark;
 import io.synod.benchmarks.storage.StoreReadsBenchmark;
 import io.synod.benchmarks.storage.StoreRecoveryBenchmark;
@@ -50,7 +52,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 LatencyBenchmark.class, OptionsBenchmark.class, EventsBenchmark.class, ProjectionBenchmark.class,
                 ConnectionsBenchmark.class, LibraryBenchmark.class, TransportsBenchmark.class,
                 EmbeddedBenchmark.class, SnapshotsBenchmark.class,
-                StreamsBenchmark.class, ErasureBenchmark.class,
+                StreamsBenchmark.class, ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, StoreReadsBenchmark.class, SealsBenchmark.class,
