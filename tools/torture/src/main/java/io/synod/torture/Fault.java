@@ -49,6 +49,10 @@ record Fault(long atMillis, long millis, Kind kind, boolean leader, List<Service
         REPLACE,
         /** The victim's host is lost for good, and a new host replaces it. */
         REPLACE_LOST,
+        /** The victim's learner is killed, gets a flipped bit and loses a file, and must heal by itself. */
+        DAMAGE,
+        /** The victim's learner runs without a disk or with a small one for a while, and must then become whole. */
+        SHRINK,
         /** A backup is made. */
         BACKUP,
         /** The victims, a majority of the acceptors, lose their disks, and the cluster is recovered. */

@@ -158,7 +158,7 @@ final class FaultInjector {
             case PARTITION -> new Partition(cluster, victims, means.groups)::close;
             case LOSS -> lose(fault.percent() / 100.0);
             case FILL -> fill(Objects.requireNonNull(means.volume));
-            case WIPE, REPLACE, REPLACE_LOST, BACKUP, RECOVER, RESTORE, RESTORE_OLDER, RESTORE_AGAIN ->
+            case WIPE, REPLACE, REPLACE_LOST, DAMAGE, SHRINK, BACKUP, RECOVER, RESTORE, RESTORE_OLDER, RESTORE_AGAIN ->
                     throw new IllegalArgumentException(fault.kind() + " is no disturbance");
         };
     }

@@ -29,6 +29,8 @@ final class FaultSchedule {
     private static final Span DISTURBANCE_GAP = new Span(1_000, 14_000);
     private static final Span FIRST_PROCEDURE_GAP = new Span(4_000, 12_000);
     private static final Span PROCEDURE_GAP = new Span(80_000, 120_000);
+    private static final Span FIRST_STORE_GAP = new Span(12_000, 20_000);
+    private static final Span STORE_GAP = new Span(120_000, 240_000);
     private static final Span DISTURBANCE = new Span(200, 6_000);
     /** A partition outlasts an election, and often the deadlines of calls. */
     private static final Span PARTITION = new Span(2_000, 15_000);
@@ -72,7 +74,12 @@ final class FaultSchedule {
         for (int round = 0; procedures.atMillis < millis; round++) {
             procedures.drawProcedures(round);
         }
+        FaultSchedule stores = new FaultSchedule(random.split(), founders);
+        for (int round = 0; stores.atMillis < millis; round++) {
+            stores.drawStoreFaults(round);
+        }
         List<Fault> all = new ArrayList<>(disturbances.faults);
+        all.addAll(stores.faults);
         all.addAll(procedures.faults);
         return all.stream().filter(fault -> fault.atMillis() < millis - LAST_MILLIS)
                 .sorted(Comparator.comparingLong(Fault::atMillis)).toList();
@@ -138,6 +145,14 @@ final class FaultSchedule {
         for (Kind kind : sequences.stream().flatMap(List::stream).toList()) {
             faults.add(new Fault(atMillis, 0, kind, false, victims(kind), hung(kind), 0));
             atMillis += within(round == 0 || kind == Kind.BACKUP ? FIRST_PROCEDURE_GAP : PROCEDURE_GAP);
+        }
+    }
+
+    /** These procedures depend on no other, so they fall between the others wherever their time comes. */
+    private void drawStoreFaults(int round) {
+        for (Kind kind : List.of(Kind.DAMAGE, Kind.SHRINK)) {
+            atMillis += within(round == 0 ? FIRST_STORE_GAP : STORE_GAP);
+            faults.add(new Fault(atMillis, 0, kind, false, List.of(anyOf(with(RoleType.LEARNER))), List.of(), 0));
         }
     }
 

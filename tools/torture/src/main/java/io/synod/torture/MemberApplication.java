@@ -27,6 +27,7 @@ public final class MemberApplication {
         try (Reader file = Files.newBufferedReader(Path.of(args[1]))) {
             cluster.load(file);
         }
+        cluster.putAll(System.getProperties());
         EmbeddedSynod.Builder member = EmbeddedSynod.member(Integer.parseInt(args[0]), cluster.getProperty(MEMBERS));
         for (String name : cluster.stringPropertyNames()) {
             if (name.startsWith("paxos.") && !name.equals(MEMBERS)) {

@@ -2,6 +2,7 @@ package io.synod.torture;
 
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.Pause;
+import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
 import io.synod.model.History;
 import io.synod.torture.Fault.Kind;
@@ -153,6 +154,8 @@ final class ScheduledNemesis implements Nemesis, AutoCloseable {
             case WIPE -> operator.wipe(fault.victims().getFirst());
             case REPLACE -> operator.replace(fault.victims().getFirst());
             case REPLACE_LOST -> operator.replaceLost(fault.victims().getFirst());
+            case DAMAGE -> operator.stores().damage(fault.victims().getFirst(), fault.atMillis());
+            case SHRINK -> operator.stores().shrink(fault.victims().getFirst());
             case BACKUP -> operator.backUp();
             case RECOVER -> operator.recover(fault.victims(), fault.hung());
             case RESTORE -> operator.restoreNewest(fault.hung());
@@ -168,7 +171,9 @@ final class ScheduledNemesis implements Nemesis, AutoCloseable {
         for (int round = 1; !isCancelled(); round++) {
             hosts.requireRunning();
             if (round % WATCHES_A_SURVEY == 0) {
-                for (ServiceState service : hosts.cluster().survey().services()) {
+                ClusterState state = hosts.cluster().survey();
+                operator.stores().requireNoOtherDamage(state);
+                for (ServiceState service : state.services()) {
                     if (!service.report().loopFailure().isEmpty()) {
                         throw new Crash(service.name() + " failed: " + service.report().loopFailure());
                     }

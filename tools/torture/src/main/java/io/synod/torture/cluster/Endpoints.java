@@ -43,6 +43,11 @@ public interface Endpoints {
      */
     boolean mayLackBeginning(String reader);
 
+    /** Returns whether a learner may drop its oldest instances at any time, since it has a small disk or none. */
+    default boolean mayDrop(String reader) {
+        return false;
+    }
+
     /** Returns how often a learner has been about to begin from less than the whole log. */
     int losses();
 }

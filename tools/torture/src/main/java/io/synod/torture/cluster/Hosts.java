@@ -31,6 +31,7 @@ public final class Hosts implements Endpoints {
     /** Maps each founding process to the process that has its place now. */
     private volatile Map<ServiceName, ServiceName> places;
     private final Set<String> forgetful = ConcurrentHashMap.newKeySet();
+    private final Set<String> small = ConcurrentHashMap.newKeySet();
     private final AtomicInteger losses = new AtomicInteger();
     private final Set<ServiceName> down = new HashSet<>();
     private final Map<NodeType, Integer> lastIds = new EnumMap<>(NodeType.class);
@@ -172,6 +173,21 @@ public final class Hosts implements Endpoints {
     public void forgets(ServiceName learner) {
         forgetful.add(learner.toString());
         losses.incrementAndGet();
+    }
+
+    /** Notes whether a learner is told to keep less than the whole log. */
+    public void keepsLess(ServiceName learner, boolean isSmall) {
+        if (isSmall) {
+            small.add(learner.toString());
+        } else {
+            small.remove(learner.toString());
+        }
+        forgets(learner);
+    }
+
+    @Override
+    public boolean mayDrop(String reader) {
+        return small.contains(reader);
     }
 
     @Override

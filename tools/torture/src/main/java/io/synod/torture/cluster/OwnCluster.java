@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -61,6 +62,7 @@ public final class OwnCluster implements AutoCloseable {
     private final LocalServices http = new LocalServices(ClusterFile.usual().calls(null), ANSWER_MAX);
     /** Locked while a process is started. */
     private final Object starting = new Object();
+    private final Map<ServiceName, List<String>> overrides = new ConcurrentHashMap<>();
     private boolean closed;
 
     private OwnCluster(DataDirectory data, Layout layout, PortBlock ports, Launch launch, Progress progress) {
@@ -68,7 +70,13 @@ public final class OwnCluster implements AutoCloseable {
         this.layout = layout;
         this.ports = ports;
         this.plan = ports.plan();
-        this.processes = new LocalCluster(data, launch);
+        this.processes = new LocalCluster(data, (service, token) -> {
+            List<String> command = new ArrayList<>(launch.command(service, token));
+            // Another program may stand before the JVM, and the JVM's options begin with a single hyphen.
+            int options = (int) command.stream().takeWhile(word -> !word.matches("-\\w.*")).count();
+            overrides.getOrDefault(service, List.of()).forEach(setting -> command.add(options, "-D" + setting));
+            return command;
+        });
         this.progress = progress;
     }
 
@@ -204,6 +212,11 @@ public final class OwnCluster implements AutoCloseable {
                 throw new CommandFailure(ExitStatus.FAILED, "cannot start " + service + ": " + e.getMessage(), e);
             }
         }
+    }
+
+    /** Gives one process further settings, as {@code name=value}, from its next start on. */
+    public void override(ServiceName service, List<String> settings) {
+        overrides.put(service, settings);
     }
 
     /** Kills processes together, as {@code kill -9} does, and waits until they are gone. */

@@ -5,7 +5,9 @@ import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
 import io.synod.health.ClusterReport;
 import io.synod.health.ServiceReport;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.RoleType;
+import io.synod.retention.Holding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +16,7 @@ import java.util.Optional;
 /** Answers an operator's questions from one survey of a cluster. An obstacle is empty if there is none. */
 record HealthSurvey(ClusterState state) {
 
-    /** Returns what keeps the cluster from being healthy, with every learner close to the end of the log. */
+    /** Returns what keeps the cluster from being healthy, with every learner whole and close to the end of the log. */
     String obstacleToHealth() {
         ClusterReport report = state.report();
         List<String> obstacles = new ArrayList<>();
@@ -29,6 +31,8 @@ record HealthSurvey(ClusterState state) {
                 obstacles.add(service.name() + " is behind");
             }
         }
+        report.history().census().holdings().stream().filter(held -> held.first() > 1 || !held.holes().isEmpty())
+                .forEach(held -> obstacles.add("a learner " + held.inWords()));
         return String.join("; ", obstacles);
     }
 
@@ -37,11 +41,17 @@ record HealthSurvey(ClusterState state) {
         if (!victim.type().hosts(RoleType.LEARNER)) {
             return "";
         }
-        long trimmed = state.with(RoleType.ACCEPTOR).stream().mapToLong(ServiceState::trimmed).max().orElse(0);
+        
         boolean covered = state.report().takesValues() && state.with(RoleType.LEARNER).stream()
-                .anyMatch(other -> !other.name().equals(victim) && other.report().isHealthy()
-                        && other.durable() >= Math.max(1, trimmed));
+                .anyMatch(other -> !other.name().equals(victim) && holdsAllTrimmed(other));
         return covered ? "" : "no other learner is known to hold what the acceptors have trimmed";
+    }
+
+    /** Returns whether a healthy learner has on its disk all that acceptors have trimmed, from instance 1 on. */
+    boolean holdsAllTrimmed(ServiceState learner) {
+        long trimmed = state.with(RoleType.ACCEPTOR).stream().mapToLong(ServiceState::trimmed).max().orElse(0);
+        Holding held = state.report().history().holdingOf(learner.report().name());
+        return learner.report().isHealthy() && learner.durable() >= Math.max(1, trimmed) && held != null && held.sound().equals(InstanceRanges.of(1, held.last()));
     }
 
     /** Returns the answer of a member; empty if the process is no member. */

@@ -37,6 +37,7 @@ public final class Operator {
     private final History history;
     private final Terminal terminal;
     private final Repairs repairs;
+    private final StoreFaults stores;
     private final NewLogProcedures newLogs;
     private final List<String> logs = new CopyOnWriteArrayList<>();
     /** The oldest backup comes first. */
@@ -57,6 +58,7 @@ public final class Operator {
         terminal = new Terminal(hosts.clusterFile(), hosts.cluster().directory().resolve("log/operator.log"),
                 cancelled);
         repairs = new Repairs(hosts, terminal);
+        stores = new StoreFaults(hosts, terminal);
         newLogs = hosts.shape() == ClusterShape.EMBEDDED ? new NewLogsByHand(hosts, terminal, lasting)
                 : new NewLogsByCommand(hosts, terminal);
     }
@@ -97,6 +99,11 @@ public final class Operator {
     /** Destroys the host of a member, and replaces the member by a new host. */
     public String replaceLost(ServiceName former) {
         return repairs.replaceLost(former) + " has replaced " + former;
+    }
+
+    /** Returns the procedures after which a learner must heal. */
+    public StoreFaults stores() {
+        return stores;
     }
 
     /** Makes a backup, and deletes the oldest backup if there are many. */

@@ -116,6 +116,7 @@ public final class Http {
     public static CallFailure failure(Entrance from, HttpResponse<String> answer) throws IOException {
         String why = from.name() + " answers " + answer.statusCode() + " " + answer.body();
         return new CallFailure(switch (answer.statusCode()) {
+            case 500 -> answer.body().contains(PROBLEM + "damaged") ? kindOf("damaged") : Kind.WRONG;
             case 409, 410 -> kindOf(parse(answer).path("type").asString(""));
             case 429, 503 -> Kind.REFUSED;
             case 504 -> Kind.UNKNOWN;
@@ -131,6 +132,8 @@ public final class Http {
             case "overloaded", "not-submitted", "no-quorum", "stopped", "doubted", "unavailable", "not-delivered",
                     "not-upgraded", "no-room" ->
                     Kind.REFUSED;
+            // The operator checks that only the learners have holes that were damaged on purpose.
+            case "damaged" -> Kind.REFUSED;
             case "unknown" -> Kind.UNKNOWN;
             default -> Kind.WRONG;
         };

@@ -65,7 +65,7 @@ public final class SocketReads extends HttpReads {
         return switch (closed.code) {
             case 409, 4409 -> from.gone(true, next, why);
             case 410, 4410 -> from.gone(false, next, why);
-            case 429, 503, 1001, 1006, 1013, 4408, 4503 -> closed;
+            case 429, 503, 1001, 1006, 1013, 4408, 4500, 4503 -> closed;
             default -> new CallFailure(Kind.WRONG, from.learner().name() + ": " + why);
         };
     }

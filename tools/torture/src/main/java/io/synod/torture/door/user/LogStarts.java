@@ -34,7 +34,7 @@ public final class LogStarts {
 
     /** Takes note that a learner has caught up, which means nothing during a recovery. */
     public void caughtUp(String learner, Beginning beginning) {
-        if (beginning.epoch.era % 2 == 0) {
+        if (beginning.epoch.era % 2 == 0 && !endpoints.mayDrop(learner)) {
             byLearner.put(learner, beginning);
         }
     }
