@@ -52,16 +52,34 @@ public final class AccessOption {
         if (url != null) {
             return connect(URL, url, deadline);
         }
-        String variable = variableFor(command.commandLine().getParseResult());
+        ParseResult parsed = command.commandLine().getParseResult();
+        String variable = variableFor(parsed);
         if (variable == null) {
             return byFile.get();
         }
-        String other = ClusterOption.implicitChoice();
-        if (other == null) {
+        String objection = whyUnused(variable, ClusterOption.implicitChoice(), parsed);
+        if (objection == null) {
             return connect(VARIABLE, variable, deadline);
         }
-        tell(command, VARIABLE + " is not used, since " + other + " names a cluster; " + URL + " overrides that");
+        tell(command, VARIABLE + " is not used, since " + objection);
         return byFile.get();
+    }
+
+    /**
+     * Returns why the variable does not count; null if it does.
+     *
+     * @param other the variable or the file that also names a cluster; null for none
+     */
+    static @Nullable String whyUnused(String variable, @Nullable String other, ParseResult parsed) {
+        if (other != null) {
+            return other + " names a cluster; " + URL + " overrides that";
+        }
+        String instead = "; using the default ports of this host";
+        if (!ConnectionString.hasScheme(variable)) {
+            return "it begins with neither synod:// nor synods://" + instead;
+        }
+        return SELECT_A_NODE.stream().filter(parsed::hasMatchedOption).findFirst()
+                .map(option -> option + " selects a node" + instead).orElse(null);
     }
 
     /** Opens the cluster for a command that submits. */

@@ -38,7 +38,7 @@ public record ConnectionString(boolean usesTls, @Nullable String token, List<Pee
      * @throws IllegalArgumentException if the string has another form
      */
     public static ConnectionString parse(String text) {
-        Matcher parts = FORM.matcher((text.startsWith("\uFEFF") ? text.substring(1) : text).strip());
+        Matcher parts = FORM.matcher(bare(text));
         if (!parts.matches()) {
             throw wrong("has another form");
         }
@@ -63,6 +63,15 @@ public record ConnectionString(boolean usesTls, @Nullable String token, List<Pee
         }
         return new ConnectionString(usesTls, token, hosts.stream().distinct().toList(), parts.group(4),
                 query == null ? null : Path.of(decode(query.substring("ca=".length()))));
+    }
+
+    /** Returns whether a text is meant as a connection string. {@link #parse} may still find a mistake in it. */
+    public static boolean hasScheme(String text) {
+        return bare(text).matches("(?is)[\"']?synods?:/.*");
+    }
+
+    private static String bare(String text) {
+        return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
     }
 
     /** Returns whether a text can stand in the header {@code Authorization}. */

@@ -2,21 +2,30 @@ package io.synod.spring;
 
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.cluster.http.ConnectionString;
 import io.synod.cluster.property.PropertyNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
 /** Finds the cluster that an application's beans or properties describe. */
 final class ClusterSettings {
 
+    private static final Log LOG = LogFactory.getLog(ClusterSettings.class);
     private static final String EMBEDDED = "io.synod.embedded.EmbeddedSynod";
     private static final String DEADLINE = "paxos.client.deadline";
 
@@ -48,27 +57,55 @@ final class ClusterSettings {
 
     /** Connects to a cluster elsewhere. */
     Synod connect() {
-        String url = connection.url();
-        if (url == null) {
-            return connectByUdp();
-        }
-        if (properties.clusterFile() != null) {
-            throw besideUrl("synod.cluster-file");
-        }
-        if (!properties.http().isEmpty()) {
-            throw besideUrl("synod.http");
-        }
-        for (String name : paxosProperties().keySet()) {
-            if (name.startsWith("paxos.cluster.")) {
-                throw besideUrl(name);
-            }
-        }
-        return urlSettings().connectByProperties(url, properties.tokenFile(), properties.caFile());
+        String url = urlBeside(clusterProperty());
+        return url == null ? connectByUdp()
+                : urlSettings().connectByProperties(url, properties.tokenFile(), properties.caFile());
     }
 
-    private static SynodException besideUrl(String property) {
-        return new SynodException("synod.url (or SYNOD_URL) and " + property
-                + " each say where the log is; set only one of the two");
+    /** Returns the name of a property that describes a cluster elsewhere without a URL; null if none is set. */
+    private @Nullable String clusterProperty() {
+        if (properties.clusterFile() != null) {
+            return "synod.cluster-file";
+        }
+        if (!properties.http().isEmpty()) {
+            return "synod.http";
+        }
+        return paxosProperties().keySet().stream().filter(name -> name.startsWith("paxos.cluster.")).findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the connection string that counts; null for none. The variable may be set for other programs, so it gives
+     * way where the application's own {@code synod.url} would be a mistake.
+     *
+     * @param rival another property that says where the log is; null for none
+     */
+    private @Nullable String urlBeside(@Nullable String rival) {
+        String url = connection.url();
+        if (url == null) {
+            return null;
+        }
+        if ((rival != null || !ConnectionString.hasScheme(url)) && isUrlFromVariable()) {
+            LOG.warn("SYNOD_URL is not used, since " + (rival != null ? rival + " says where the log is"
+                    : "it begins with neither synod:// nor synods://"));
+            return null;
+        }
+        if (rival != null) {
+            throw new SynodException("synod.url and " + rival + " each say where the log is; set only one of the two");
+        }
+        return url;
+    }
+
+    /** Returns whether only the process's environment has the URL. Otherwise the application has asked for one. */
+    private boolean isUrlFromVariable() {
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            ConfigurationProperty url = source.getConfigurationProperty(ConfigurationPropertyName.of("synod.url"));
+            if (url != null && !url.getValue().toString().isBlank()
+                    && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private UrlSettings urlSettings() {
@@ -111,9 +148,7 @@ final class ClusterSettings {
 
     /** Starts a replica in this process. */
     Synod embed(SynodEmbeddedProperties embedded, @Nullable SslBundles bundles) {
-        if (connection.url() != null) {
-            throw besideUrl("synod.embedded.*");
-        }
+        var unused = urlBeside("synod.embedded.*");
         if (properties.clusterFile() != null || !properties.http().isEmpty() || properties.caFile() != null) {
             throw new SynodException("synod.embedded.* starts a replica in this process, while synod.cluster-file,"
                     + " synod.http and synod.ca-file describe a cluster elsewhere; set only one of the two");

@@ -39,6 +39,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.integration.channel.QueueChannel;
 import org.springframework.messaging.support.GenericMessage;
 
@@ -181,6 +183,23 @@ class UrlConfigurationTests {
     void aProfileCanTakeTheUrlBackAndKeepTheDeadline() {
         runner.withPropertyValues("synod.url=", "synod.embedded.in-memory=true", "synod.deadline=20s")
                 .run(UrlConfigurationTests::append);
+    }
+
+    private ApplicationContextRunner withVariable(String url) {
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        return runner.withInitializer(context -> context.getEnvironment().getPropertySources().replace(name,
+                new SystemEnvironmentPropertySource(name, Map.of("SYNOD_URL", url))));
+    }
+
+    @Test
+    void theVariableCountsOnlyIfItIsAConnectionStringAndNothingElseNamesACluster() {
+        withVariable(url(FULL)).run(UrlConfigurationTests::append);
+        ApplicationContextRunner denied = withVariable(url(SECRET));
+        denied.withPropertyValues("synod.embedded.in-memory=true").run(UrlConfigurationTests::append);
+        assertRefused(denied.withPropertyValues("synod.cluster-file=missing.properties"), "missing.properties");
+        assertRefused(denied.withPropertyValues("synod.cluster-file=a", "synod.url=${SYNOD_URL}"), "set only one");
+        assertRefused(withVariable("http://" + host), "no cluster is configured");
+        assertRefused(withVariable(url(FULL) + "?a=b"), "has a parameter");
     }
 
     @Test
