@@ -39,39 +39,32 @@ def seen_by(log: Log[Any], *decisions: Decide, start: Any = None) -> list[Any]:
     return seen
 
 
-def test_only_an_update_that_appends_nothing_asks_a_quorum(log: Log[Any], hosts: list[MockHost]) -> None:
+def test_an_update_reads_once_and_decides_once(log: Log[Any], hosts: list[MockHost]) -> None:
     log.append(0, streams="s")
     assert seen_by(log, count) == [[0]]
     assert seen_by(log, lambda _: None) == [[0, 1]]
-    assert hosts[0].reads == ["values earliest", "values earliest", "values 4:0 linearizable"]
     with pytest.raises(LookupError):
         seen_by(log, refuse, count)
+    assert hosts[0].reads == ["values earliest linearizable"] * 3
 
 
-@pytest.mark.parametrize("stale", [count, lambda _: None, refuse, lambda _: Append(), lambda _: Append("new", key="k")])
-def test_a_stale_decision_is_made_again(log: Log[Any], hosts: list[MockHost], stored: MockLog, stale: Decide) -> None:
+def test_no_decision_rests_on_what_another_client_erased_before_the_call(
+    log: Log[Any], hosts: list[MockHost], stored: MockLog
+) -> None:
+    add(stored, "secret")
+    log.stream("s").read()
+    hosts[0].log = MockLog()
+    add(hosts[0].log, "secret")
+    hosts[0].cut_off()
+    stored.erase({"stream": "s"})
+    assert seen_by(log, lambda _: None, lambda _: None) == [[]]
+
+
+def test_the_first_history_has_what_others_have_written(log: Log[Any], hosts: list[MockHost], stored: MockLog) -> None:
     log.stream("s").read()
     hosts[0].behind_at = stored.last
-    add(stored, "new", "k")
-    assert seen_by(log, stale, count) == [[], ["new"]]
-    assert stored.values() == ["new", 1]
-
-
-@pytest.mark.parametrize("way", ["written", "read", "listed", "erased"])
-def test_a_history_is_never_older_than_what_the_client_has(
-    log: Log[Any], hosts: list[MockHost], stored: MockLog, way: str
-) -> None:
-    start = log.stream("s").read().next
-    hosts[0].behind_at = stored.last
-    add(stored, 1)
-    ways: dict[str, Callable[[], object]] = {
-        "written": lambda: log.append(2),
-        "read": log.stream("s").read,
-        "listed": log.list_streams,
-        "erased": lambda: log.erase("other", start),
-    }
-    ways[way]()
-    assert seen_by(log, count, count) == [[1]]
+    add(stored, "new")
+    assert seen_by(log, count, count) == [["new"]]
 
 
 @pytest.mark.parametrize("is_aware", [True, False])
@@ -86,7 +79,7 @@ def test_a_cut_off_learner_of_a_former_log_decides_nothing(
     hosts[0].log = MockLog()
     add(hosts[0].log, "lost")
     hosts[0].cut_off()
-    assert seen_by(log, lambda _: None, lambda _: None) == ([["new"]] if is_aware else [["lost"], ["new"]])
+    assert seen_by(log, lambda _: None, lambda _: None) == [["new"]]
 
 
 def test_a_history_of_several_pages_is_whole_and_the_latest_is_empty(
@@ -111,7 +104,7 @@ def test_a_retry_fetches_only_what_is_new_and_decodes_anew(
     log.append([1], streams="s", headers={"by": "ann"})
     stored.erase({"stream": "other"})
     assert seen_by(log, spoil, lambda history: Append(history.entries[0].headers["by"])) == [[[1]], [[1], 2]]
-    assert hosts[0].reads == ["values earliest", "values 4:0 linearizable"]
+    assert hosts[0].reads == ["values earliest linearizable", "values 4:0 linearizable"]
 
 
 @pytest.mark.parametrize("knows_losses", [True, False])

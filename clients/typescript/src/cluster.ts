@@ -1,7 +1,6 @@
 import { loopTime } from './clock.js';
 import { InvalidRequestError } from './errors.js';
 import { type Attempt, Failover, type Limits } from './failover.js';
-import { HighWaterMark } from './high-water-mark.js';
 import { bodyOf, Failure, TokenError } from './problems.js';
 import { pause, unlessAborted } from './signals.js';
 import type { Tokens } from './tokens.js';
@@ -41,7 +40,6 @@ export function requireReached<P extends Paged>(page: P, point: ReadIndex): P {
 
 /** The hosts of one connection string. It remembers which host served each kind of call, and asks that host first. */
 export class Cluster {
-  readonly mark = new HighWaterMark();
   readonly #oldUntil = new Map<string, number>();
   readonly #preferred = new Map<Door, string>();
   readonly #closed = new AbortController();
@@ -113,7 +111,6 @@ export class Cluster {
     const { log, instance } = point;
     if (log === undefined || instance === undefined) throw new Failure('lost', 'the answer is not one of Synod');
     if (log === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
-    this.mark.raise(log, instance);
     return { log, instance };
   }
 

@@ -1,6 +1,6 @@
 import { type Cluster, requireReached } from './cluster.js';
 import type { RawEntry } from './entry.js';
-import { InvalidRequestError, LogGoneError, OtherLogError, UnavailableError } from './errors.js';
+import { InvalidRequestError, LogGoneError, UnavailableError } from './errors.js';
 import { isDate } from './identity.js';
 import { Position } from './position.js';
 import { Failure } from './problems.js';
@@ -95,26 +95,6 @@ export class Cursor {
     return this.#isCurrent;
   }
 
-  /**
-   * Returns the first page as some learner has it, without a quorum, and does not move the cursor. It returns undefined
-   * if that learner lacks what this client has written or read, or has an objection that only a quorum could confirm.
-   */
-  async peek(signal: AbortSignal | undefined, deadline: number): Promise<{ page: Page; isLast: boolean } | undefined> {
-    const mark = this.cluster.mark.value;
-    if (mark === undefined) return undefined;
-    return this.cluster.call('read', { deadline, signal }, async (origin, abort) => {
-      try {
-        const raw = await this.#fetch(origin, 0, false, abort);
-        if (raw.logId !== mark.log || raw.lastInstance < mark.instance) return undefined;
-        const page = this.#take(raw);
-        return { page, isLast: page.next.instance > raw.lastInstance };
-      } catch (error) {
-        if (error instanceof OtherLogError || (error instanceof Failure && error.kind === 'gone')) return undefined;
-        throw error;
-      }
-    });
-  }
-
   /** Returns the next page. At the end of the log, it waits a short time for values. */
   async page(signal: AbortSignal | undefined, deadline = this.cluster.deadline()): Promise<Page> {
     const proven = this.#proven;
@@ -144,7 +124,6 @@ export class Cursor {
 
   #take(page: RawPage): Page {
     const next = Position.parse(`${page.logId}/${page.next}`);
-    this.cluster.mark.raise(page.logId, page.lastInstance);
     return {
       values: this.#sinceStart(page.values),
       next,

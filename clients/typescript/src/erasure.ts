@@ -66,7 +66,6 @@ export async function erase(
     const raw = await cluster.call('read', limits, async (origin, signal) => bodyOf(
       await cluster.transport.request({ method: 'POST', url: `${origin}/api/erasures`, headers, body, signal }),
     ) as RawErasure);
-    cluster.mark.raise(raw.logId, raw.instance);
     return { ...erasureOf(raw), found: raw.found ?? undefined };
   } catch (cause) {
     if (!(cause instanceof UnavailableError)) throw cause;

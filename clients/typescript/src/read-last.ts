@@ -32,7 +32,6 @@ export async function readLast(
       }
     });
     end ??= { log: page.logId, instance: page.lastInstance };
-    cluster.mark.raise(page.logId, page.lastInstance);
     values.push(...page.values);
     const hasMore = Position.parse(`${end.log}/${page.next}`).compare(Position.of(end.log, page.firstInstance, 0)) > 0;
     if (values.length >= count || !hasMore) return { log: end.log, values };

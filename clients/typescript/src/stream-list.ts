@@ -48,7 +48,6 @@ export async function listStreams(cluster: Cluster, options: ListOptions): Promi
     + `&limit=${encodeURIComponent(limit)}`;
   return cluster.call('read', { deadline: cluster.deadline(), signal }, async (origin, abort) => {
     const page = await cluster.getConfirmed<RawPage>(origin, `/api/streams?${query}`, abort);
-    cluster.mark.raise(page.logId, page.lastInstance);
     const streams = page.streams.map(({ name, position, time }) => ({
       name,
       position: Position.parse(`${page.logId}/${position}`),

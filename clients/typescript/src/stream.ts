@@ -5,12 +5,12 @@ import type { Appender } from './appender.js';
 import { loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
-import type { Start } from './cursor.js';
+import type { Page, Start } from './cursor.js';
 import { decodeEntry, type Entry } from './entry.js';
-import { ConflictError, LogGoneError, NotSubmittedError, OtherLogError, UnknownOutcomeError } from './errors.js';
+import { ConflictError, LogGoneError, OtherLogError } from './errors.js';
 import { Follower, type FollowOptions } from './follower.js';
 import { Position } from './position.js';
-import { HistoryReader, isUnchanged, type RawHistory } from './raw-history.js';
+import { HistoryReader } from './raw-history.js';
 import { readLast } from './read-last.js';
 import { conflictPauseMillis, pause } from './signals.js';
 import { type Queues, Turn } from './turns.js';
@@ -106,8 +106,8 @@ export class Stream<T> {
    * unless it is `labeled` with streams of its own. `decide` gets a history that retention has cut only with
    * `from: 'earliest'`.
    *
-   * The first history has all that this client has written or read, but may lack the newest values of others. If
-   * `decide` returns nothing or throws on such a history, it is called again. Updates of one stream take turns.
+   * A history has every value that was acknowledged to any client before this call, and no value whose erasure was.
+   * Updates of one stream take turns.
    *
    * @returns the position of the first value; undefined if `decide` returned none
    * @throws ConflictError if conflicts go on for the connection's timeout; any error of a read, an append or `decide`
@@ -122,20 +122,20 @@ export class Stream<T> {
       await turn.wait(this.cluster.timeout, [signal, this.cluster.closed]);
       // Reading a long history does not use up the time for conflicts.
       const leftMillis = firstDeadline - loopTime();
-      let known = await reader.peek(firstDeadline);
+      // The condition would notice a value that a lagging learner lacks, but no erasure. So the read needs a quorum.
+      let known = await reader.read(from, firstDeadline);
       const deadline = loopTime() + leftMillis;
-      for (let conflicts = 0; ;) {
+      for (let conflicts = 0; ; conflicts++) {
         const outcome = await this.#attempt(known, (history) => turn.decide(() => decide(history)), options);
         if (outcome instanceof Position) return outcome;
-        if (!known.isConfirmed) {
-          // No condition has vouched for this history, so the outcome counts only if a quorum knows nothing newer.
-          const earlier = known;
-          known = await reader.refresh(earlier);
-          if (outcome.isOutdated || !isUnchanged(earlier, known)) continue;
-        }
         if (outcome.failure === undefined) return undefined;
-        if (!outcome.isOutdated || loopTime() > deadline) throw outcome.failure.error;
-        await pause(conflictPauseMillis(++conflicts), signal);
+        const { error } = outcome.failure;
+        if (!outcome.isOutdated) throw error;
+        // However slow the function was, it gets a second attempt.
+        if (conflicts > 0) {
+          if (error instanceof LogGoneError || loopTime() > deadline) throw error;
+          await pause(conflictPauseMillis(conflicts), signal);
+        }
         known = await reader.refresh(known);
       }
     } finally {
@@ -143,7 +143,7 @@ export class Stream<T> {
     }
   }
 
-  async #attempt(known: RawHistory, decide: Decide<T>, options: UpdateOptions): Promise<Position | Unwritten> {
+  async #attempt(known: Page, decide: Decide<T>, options: UpdateOptions): Promise<Position | Unwritten> {
     let append: EncodedAppend;
     try {
       const values = requireValues(await decide(this.#decode(known)) ?? []);
@@ -156,14 +156,13 @@ export class Stream<T> {
     try {
       return await this.appender.append(append, undefined, options.signal);
     } catch (error) {
-      if (error instanceof UnknownOutcomeError || error instanceof NotSubmittedError) throw error;
       const isOutdated = error instanceof ConflictError || error instanceof OtherLogError
-        || (error instanceof LogGoneError && !known.isConfirmed);
+        || error instanceof LogGoneError;
       return { failure: { error }, isOutdated };
     }
   }
 
-  #decode({ values: raw, next, isComplete, hasErased }: RawHistory): History<T> {
+  #decode({ values: raw, next, isComplete, hasErased }: Page): History<T> {
     const entries = raw.map((each) => decodeEntry(this.codec, next.log, each));
     const values = entries.filter(({ erased }) => !erased).map(({ value }) => value);
     return { streams: [...this.names], entries, values, next, isComplete, hasErased };

@@ -44,7 +44,6 @@ export class Submitter {
           throw new Failure('outdated', 'the append is written, but its position needs a host of Synod 0.4.0 or later');
         }
         if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
-        this.cluster.mark.raise(logId, instance);
         return Position.of(logId, instance, index);
       } catch (error) {
         if (copy.isSent && !(error instanceof Failure && ['lost', 'outdated'].includes(error.kind))) copies--;
@@ -55,9 +54,6 @@ export class Submitter {
     try {
       return await this.cluster.call(key === undefined ? 'socket' : 'post', limits, attempt);
     } catch (error) {
-      for (const { actual } of error instanceof ConflictError ? error.conflicts : []) {
-        if (actual !== undefined) this.cluster.mark.raise(actual.log, actual.instance);
-      }
       if (error === verdict) throw error;
       if (copies > 0) throw unknownOutcome(error);
       throw error instanceof UnavailableError || error === limits.signal?.reason ? notSubmitted(error) : error;

@@ -15,46 +15,34 @@ async function seenBy(
   return seen;
 }
 
-test('an update that appends asks no quorum, and one that does not decides once', async (t) => {
+test('an update reads once and decides once', async (t) => {
   const { a, open } = await mockCluster(t);
   const log = await open();
   a.reads.length = 0;
   await log.stream('s').update(count);
-  assert.deepEqual(a.reads.splice(0), ['values earliest']);
   assert.deepEqual(await seenBy(log, () => []), [[0]]);
   await assert.rejects(seenBy(log, (_, call) => assert.fail(`call ${call}`)), /call 1/);
-  assert.deepEqual(a.reads.slice(0, 2), ['values earliest', 'values 3:0 linearizable']);
+  assert.deepEqual(a.reads, range(3).map(() => 'values earliest linearizable'));
 });
 
-const staleDecisions = {
-  appends: () => ['stale'], 'appends nothing': () => [], throws: () => assert.fail(), 'is refused': () => range(1001),
-};
-for (const [kind, stale] of Object.entries(staleDecisions)) {
-  test(`a decision that ${kind} on a stale history is made again`, async (t) => {
-    const { mock, a, open } = await mockCluster(t);
-    const log = await open();
-    a.cutOffAt = mock.last;
-    mock.add('new', 's');
-    assert.deepEqual(await seenBy(log, ({ values }) => values.length > 0 ? ['right'] : stale()), [[], ['new']]);
-    assert.deepEqual(mock.values, ['new', 'right']);
-  });
-}
+test('no decision rests on what another client erased before the call', async (t) => {
+  const { mock, a, open } = await mockCluster(t);
+  mock.add('secret', 's');
+  const log = await open();
+  a.log = new MockLog();
+  a.log.add('secret', 's');
+  a.cutOffAt = a.log.last;
+  mock.erase({ stream: 's' });
+  assert.deepEqual(await seenBy(log, () => []), [[]]);
+});
 
-for (const way of ['written', 'read', 'listed', 'erased']) {
-  test(`a history is never older than what the client has ${way}`, async (t) => {
+for (const fault of ['behindAt', 'cutOffAt'] as const) {
+  test(`the first history has what others have written, despite a host with ${fault}`, async (t) => {
     const { mock, a, open } = await mockCluster(t);
     const log = await open();
-    a.behindAt = mock.last;
-    if (way === 'written') await log.append(1, { streams: ['s'] });
-    else mock.add(1, 's');
-    if (way === 'read') await log.stream('s').read();
-    if (way === 'listed') await log.listStreams();
-    if (way === 'erased') {
-      a.behindAt = mock.last;
-      mock.add(2, 's');
-      await log.erase('other', (await (await open()).stream().read()).next);
-    }
-    assert.deepEqual(await seenBy(log, count), [way === 'erased' ? [1, 2] : [1]]);
+    a[fault] = mock.last;
+    mock.add('new', 's');
+    assert.deepEqual(await seenBy(log, count), [['new']]);
   });
 }
 
@@ -67,7 +55,7 @@ test('a learner of a former log decides nothing, whether or not the client knows
   a.log.add('lost', 's');
   a.cutOffAt = a.log.last;
   assert.deepEqual(await Promise.all([unaware, aware].map((log) => seenBy(log, () => []))),
-    [[['lost'], ['new']], [['new']]]);
+    [[['new']], [['new']]]);
 });
 
 test('a history of several pages is whole, and one from the latest position is empty', async (t) => {
@@ -93,7 +81,7 @@ test('a retry fetches only what is new, and sees nothing that the first attempt 
     return [3];
   });
   assert.deepEqual(seen, [[[1]], [[1], 2]]);
-  assert.deepEqual(a.reads, ['position', 'values earliest', 'values 4:0 linearizable']);
+  assert.deepEqual(a.reads, ['position', 'values earliest linearizable', 'values 4:0 linearizable']);
 });
 
 for (const knowsLosses of [true, false]) {

@@ -25,7 +25,6 @@ from ._errors import (
     UnavailableError,
     wants_new_token,
 )
-from ._mark import HighWaterMark
 from ._tokens import Supplier, Tokens
 from ._transport import Transport, connect_to
 
@@ -59,7 +58,6 @@ class Cluster:
     def __init__(self, address: Address, timeout: float, supplier: Supplier | None) -> None:
         self.timeout = timeout
         self.is_closed = False
-        self.mark = HighWaterMark()
         self.old_until: dict[str, float] = {}
         """Until when a host that could not confirm a page is not asked to."""
         self.clock = Clock()

@@ -51,7 +51,6 @@ async def erase(cluster: Cluster, stream: str, up_to: Position | EllipsisType | 
         if error.is_lasting:
             raise
         raise UnknownOutcomeError(f"the erasure may be in the log, or may still get there: {error}") from None
-    cluster.mark.raise_to(answer["logId"], answer["instance"])
     return _erasure_of(answer)
 
 

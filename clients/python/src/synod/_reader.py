@@ -82,7 +82,6 @@ class Reader:
     def _end_after(self, log: str, read_index: int) -> Position:
         if read_index == 0:
             raise HostError("the log has not begun yet")
-        self._cluster.mark.raise_to(log, read_index)
         return Position(log, read_index + 1, 0)
 
     async def _get_confirmed(self, host: str, path: str, query: dict[str, Any]) -> tuple[Any, Position]:
@@ -118,7 +117,6 @@ class Reader:
         async def attempt(host: str) -> StreamPage:
             query = {"prefix": prefix, "after": after, "limit": limit}
             page, _ = await self._get_confirmed(host, "/api/streams", query)
-            self._cluster.mark.raise_to(page["logId"], page["lastInstance"])
             return decode_streams(page)
 
         return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
@@ -170,7 +168,6 @@ class Reader:
         if "erased" not in page and finds_erasures and self._streams:
             has_erased = await self._has_any_erasure(host)
             last_erasure = None if has_erased else 0
-        self._cluster.mark.raise_to(page["logId"], page["lastInstance"])
         following = position_at(page["logId"], page["next"])
         return Page(page["values"], following, page["lastInstance"], page["complete"], has_erased, last_erasure)
 
@@ -182,27 +179,6 @@ class Reader:
             if error.is_absent:
                 return False
             raise
-
-    async def peek(self, start: Start, seconds: float) -> Page | None:
-        """Returns the first page as some learner has it, without a quorum.
-
-        Returns `None` if that learner lacks what this client has written or read, or has an objection that only a
-        quorum could confirm.
-        """
-        mark = self._cluster.mark.end
-        # A learner that is behind would begin too early at "latest" or at a time.
-        if mark is None or start == "latest" or isinstance(start, datetime):
-            return None
-
-        async def attempt(host: str) -> Page | None:
-            try:
-                page = await self._cluster.get(host, "/api/values", self._query(start))
-                is_usable = _has_reached(page, mark) and not (page.get("stopped") or page.get("paused"))
-                return await self._take(host, start, page) if is_usable else None
-            except (LogGoneError, OtherLogError):
-                return None
-
-        return await self._cluster.ask("reads", attempt, seconds=seconds)
 
     async def read(self, start: Start, first_seconds: float | None = None) -> Page:
         """Returns all from `start` to the present as one page. `first_seconds` is the timeout of the first request."""
@@ -238,7 +214,6 @@ class Reader:
         page, end = await self._cluster.ask(
             "reads", lambda host: self._get_confirmed(host, "/api/values", query("latest"))
         )
-        self._cluster.mark.raise_to(end.log, page["lastInstance"])
         while True:
             values += page["values"]
             if len(values) >= count or position_at(end.log, page["next"]) <= Position(

@@ -8,9 +8,9 @@ from time import monotonic
 from typing import Generic, TypeVar
 
 from ._append import Append, Value, check_whole_streams, conditions_of, encode, names_of
-from ._errors import AuthError, ConflictError, InvalidRequestError, LogGoneError, OtherLogError
+from ._errors import ConflictError, InvalidRequestError, LogGoneError, OtherLogError
 from ._history import History, Page, decode_history, joined
-from ._position import Position, instance_of
+from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._session import Session, checked
 from ._turns import Turn
@@ -21,8 +21,7 @@ T = TypeVar("T")
 class Updating(Generic[T]):
     """One call of `update`.
 
-    Its first read needs no quorum, because the append's condition checks that read. Every other outcome must rest on a
-    history that a linearizable read has confirmed.
+    Its reads need a quorum. The append's condition would notice a value that a lagging learner lacks, but no erasure.
     """
 
     _known: Page
@@ -45,7 +44,6 @@ class Updating(Generic[T]):
         self._reader = Reader(session.cluster, streams)
         self._turn = Turn(session.queues, streams, session.bridge.loop)
         self._deadline = monotonic() + session.cluster.timeout
-        self._is_confirmed = False
 
     async def run(self) -> Position | None:
         try:
@@ -55,31 +53,19 @@ class Updating(Generic[T]):
             self._turn.leave()
 
     async def _attempts(self) -> Position | None:
-        pause = 0.002
-        while True:
-            try:
-                append = await self._decision()
-            except Exception:
-                if await self._stands():
-                    raise
-                continue
-            # The log answers a repeated key without looking at the condition.
-            if (append is None or append.key is not None) and not await self._stands():
-                continue
-            if append is None:
-                return None
+        pause = 0.0
+        while (append := await self._decision()) is not None:
             try:
                 return await self._session.write(encode(self._session.codec, append))
-            except (AuthError, InvalidRequestError):
-                if await self._stands():
-                    raise
             except (ConflictError, LogGoneError, OtherLogError) as error:
-                if self._is_confirmed:
+                # However slow the read or the function was, the function gets a second attempt.
+                if pause:
                     if monotonic() > self._deadline or not self._is_outdated(error):
                         raise
                     await self._session.bridge.run(asyncio.sleep(random.uniform(0, pause)))
-                    pause = min(2 * pause, 0.2)
+                pause = min(max(2 * pause, 0.002), 0.2)
                 await self._session.bridge.run(self._refresh())
+        return None
 
     def _is_outdated(self, error: Exception) -> bool:
         if isinstance(error, ConflictError):
@@ -93,31 +79,16 @@ class Updating(Generic[T]):
             decided = checked(await self._session.bridge.resolve(self._decide(history)))
         return None if decided is None else _guarded(decided, history)
 
-    async def _stands(self) -> bool:
-        """Confirms the history, and returns whether the last decision was made on the same one."""
-        if self._is_confirmed:
-            return True
-        earlier = _content(self._known)
-        await self._session.bridge.run(self._refresh())
-        return _content(self._known) == earlier
-
     async def _begin(self) -> None:
         """Runs on the event loop."""
         timeout, began = self._session.cluster.timeout, monotonic()
         await self._turn.wait(timeout)
         # A turn takes at most a quarter of the timeout. Any more time has passed while the event loop was blocked.
-        clock = self._session.cluster.clock
-        deadline = clock.now() + timeout - min(monotonic() - began, timeout / 4)
-        page = await self._reader.peek(self._start, deadline - clock.now())
-        self._known = page or await self._reader.read(self._start, deadline - clock.now())
-        self._is_confirmed = page is None
-        if page and instance_of(page.next) <= page.last_instance:
-            await self._refresh()
+        self._known = await self._reader.read(self._start, timeout - min(monotonic() - began, timeout / 4))
 
     async def _refresh(self) -> None:
         """Runs on the event loop."""
         self._known = await self._extended(self._known) or await self._reader.read(self._start)
-        self._is_confirmed = True
 
     async def _extended(self, known: Page) -> Page | None:
         """Reads on linearizably. Returns `None` if a restore or retention has come between."""
@@ -130,10 +101,6 @@ class Updating(Generic[T]):
         except (LogGoneError, OtherLogError):
             return None
         return joined([replace(known, last_erasure=more.last_erasure), more]) if more.next.log == log else None
-
-
-def _content(page: Page) -> object:
-    return page.next.log, page.values, page.is_complete, page.has_erased
 
 
 def _guarded(append: Append[T], history: History[T]) -> Append[T]:

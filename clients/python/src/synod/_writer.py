@@ -20,7 +20,7 @@ from ._errors import (
 )
 from ._outbox import Outbox, Ticket, final_error
 from ._pipeline import Pipeline
-from ._position import Position, instance_of
+from ._position import Position
 
 _APPENDS_MAX = 16_384
 _CHARS_MAX = 16 << 20
@@ -245,9 +245,6 @@ class Writer:
     def _settle(self, tickets: list[Ticket]) -> None:
         # Tickets that are settled together share their instance or their error.
         outcome = tickets[-1].outcome if tickets else None
-        for seen in [one.actual for one in outcome.conflicts] if isinstance(outcome, ConflictError) else [outcome]:
-            if isinstance(seen, Position):
-                self._cluster.mark.raise_to(seen.log, instance_of(seen))
         for ticket in tickets:
             self._chars -= ticket.append.chars
             del self._open[ticket]

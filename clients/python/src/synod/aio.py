@@ -258,8 +258,8 @@ class Stream(Generic[T]):
         After a conflict, `decide` is called again with the longer history, until the log's timeout has passed. A value
         that names no stream goes into all these streams. Returns `None` if `decide` does.
 
-        The first history has all that this client has written or read, but may lack the newest values of others. If
-        `decide` returns `None` or raises on such a history, it is called again. Updates of one stream take turns.
+        A history has every value that was acknowledged to any client before this call, and no value whose erasure was.
+        Updates of one stream take turns.
         """
         return await Updating(self._sessions.current(), self._names, decide, start).run()
 
