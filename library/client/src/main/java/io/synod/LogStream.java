@@ -88,11 +88,8 @@ public final class LogStream<T> {
      * log.streamNamed(seat).update(history -> history.values().isEmpty() ? Append.of("booked") : Append.empty());
      * }</pre>
      *
-     * <p>A history has all that this {@link Synod} has appended, or has read with {@link #read()}, but may lack the
-     * newest values of others. The condition finds that out. If the function appends nothing or throws an exception, a
-     * quorum confirms its history before the call ends in that way, and the function runs again if the history was
-     * stale. No condition notices an erasure, so a history may have values of another client's erasure until that
-     * erasure {@linkplain Erasure#isComplete is complete}.
+     * <p>A history has every value that was acknowledged to any client before this call, and no value whose erasure
+     * was. An erasure during the call breaks no condition, so the function may still decide on its values.
      *
      * <p>Updates of one stream through one {@code Synod} take turns. A turn holds up the next for at most a second, and
      * an update waits for at most five seconds in all.

@@ -56,10 +56,11 @@ final class Update<T> {
     }
 
     Optional<Position> run(Function<? super History<T>, Append<? extends T>> decide) {
+        long calledNanos = System.nanoTime();
         log.submitAll();
         try (var turn = log.updates().turns().take(streams)) {
             // Only whole histories are the same for all updates of the streams.
-            var machine = new UpdateMachine<>(needsWhole ? turn.heritage() : null, System.nanoTime());
+            var machine = new UpdateMachine<>(needsWhole ? turn.heritage() : null, calledNanos, System.nanoTime());
             UpdateMachine.Step step = machine.begin();
             while (!(step instanceof UpdateMachine.End)) {
                 step = step instanceof UpdateMachine.Read read ? read(read, machine) : attempt(decide, machine);
@@ -114,13 +115,12 @@ final class Update<T> {
             append = Objects.requireNonNull(decide.apply(history),
                     "the function of an update has returned null; Append.empty() writes nothing");
             if (append.values.isEmpty() && append.moves.isEmpty()) {
-                return machine.onUnwritten();
+                return new UpdateMachine.End();
             }
             outcome = log.append(append.otherwiseTo(streams).guardedBy(history));
         } catch (Exception | AssertionError e) {
             failure = e;
-            boolean isInterrupted = e instanceof InterruptedException || Thread.currentThread().isInterrupted();
-            return isInterrupted ? new UpdateMachine.End() : machine.onUnwritten();
+            return new UpdateMachine.End();
         }
         try {
             written = outcome.get();
@@ -157,10 +157,6 @@ final class Update<T> {
         if (why instanceof LogGoneException && decided.conditions.isEmpty() && decided.moves.isEmpty()) {
             return machine.onPositionGone(System.nanoTime());
         }
-        // Any other refusal may follow from what the function has made of a stale history.
-        boolean isOfCluster = why instanceof UnknownOutcomeException || (why instanceof RefusedException refused
-                && (refused.reason() == RefusedException.Reason.UNAVAILABLE
-                        || refused.reason() == RefusedException.Reason.CLOSED));
-        return isOfCluster ? new UpdateMachine.End() : machine.onUnwritten();
+        return new UpdateMachine.End();
     }
 }

@@ -110,13 +110,12 @@ class UpdateTests {
     }
 
     @Test
-    void t16AnExceptionEndsAnUpdateOnlyIfItsHistoryIsConfirmed() {
+    void t16AnExceptionEndsAnUpdateSinceItsFirstHistoryIsConfirmed() {
         try (Synod synod = open()) {
             Log<String> log = synod.log(Codec.TEXT);
+            log.append(Append.of("deposit").to("account")).join();
             assertThatThrownBy(() -> log.streamNamed("account").update(history -> {
-                if (history.values().isEmpty()) {
-                    log.append(Append.of("deposit").to("account")).join();
-                }
+                log.append(Append.of("later").to("account")).join();
                 throw new IllegalStateException(history.values().toString());
             })).hasMessage("[deposit]");
         }

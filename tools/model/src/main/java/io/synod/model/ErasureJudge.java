@@ -50,6 +50,12 @@ final class ErasureJudge {
                 .findFirst();
     }
 
+    /** Returns an erasure of an entry that was acknowledged before a tick, if there is one. */
+    Optional<ErasureCall> acknowledgedBefore(Entry entry, long tick) {
+        return callsFor(entry).filter(call -> call.answered < tick && isInThisLog(call) && reaches(call, entry))
+                .findFirst();
+    }
+
     private boolean isInThisLog(ErasureCall call) {
         Log log = call.log == null ? null : logs.find(call.log);
         Place place = new Place(call.instance, 0);

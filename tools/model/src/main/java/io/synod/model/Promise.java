@@ -38,7 +38,8 @@ public enum Promise {
     GENERATION,
     /**
      * A value is erased only if an erasure reaches it, and it keeps its place and its streams. A learner that has
-     * delivered the erasure gives its bytes to nobody.
+     * delivered the erasure gives its bytes to nobody. No update that is called after the erasure was acknowledged
+     * decides on the value.
      */
     ERASURE
 }

@@ -57,6 +57,9 @@ public final class Read {
     Place beginning = Place.FIRST;
     boolean isUnerased;
     boolean isLinearizable;
+    /** The call of the update whose function got these values; null for any other read. */
+    @Nullable
+    Read update;
     private final Clock clock;
     private final Answers answers;
     private final List<Range> ranges = new ArrayList<>(List.of(new Range(Place.FIRST, 0)));
@@ -197,6 +200,19 @@ public final class Read {
         synchronized (clock) {
             requireBegun();
             isLinearizable = true;
+        }
+    }
+
+    /**
+     * The function of an update was given these values. So none of them may have an erasure that was acknowledged
+     * before the update was called, however long ago the values were fetched.
+     *
+     * @param call a read that was begun just before the update was called
+     */
+    public void decidedOnIn(Read call) {
+        synchronized (clock) {
+            requireBegun();
+            update = call;
         }
     }
 

@@ -28,6 +28,9 @@ final class ReadJudge {
             if (due.size() > range.count()) {
                 checkMissed(read, range, due, erasures, violations);
             }
+            if (read.update != null) {
+                checkDecision(read.update, range, due, erasures, violations);
+            }
             if (range.delivered > 0) {
                 checkHidden(read, range, due, erasures, violations);
             }
@@ -64,6 +67,15 @@ final class ReadJudge {
         } else if (!missed.isEmpty()) {
             violations.add(Promise.COMPLETE_READ, "%s returns %d of the %d values from %s to %s, and lacks %s", read,
                     range.count(), due.size(), range.from, range.next, missed.getFirst());
+        }
+    }
+
+    private static void checkDecision(Read update, Read.Range range, List<Entry> due, ErasureJudge erasures,
+            Violations violations) {
+        for (Entry entry : due) {
+            erasures.acknowledgedBefore(entry, update.began).filter(_ -> range.whole.contains(entry.place()))
+                    .ifPresent(call -> violations.add(Promise.ERASURE,
+                            "%s decides on %s, and was called after %s was acknowledged", update, entry, call));
         }
     }
 

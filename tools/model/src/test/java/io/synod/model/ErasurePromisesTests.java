@@ -41,6 +41,23 @@ class ErasurePromisesTests {
     }
 
     @Test
+    void noUpdateDecidesOnAValueWhoseErasureWasAcknowledgedBeforeItsCall() {
+        Selection seat = Selection.of("seat");
+        write(1, "a", "user", "seat");
+        write(2, "b", "seat");
+        Read kept = scene.read(seat, "L1", "a", "b");
+        ErasureCall call = history.erase("operator", "user", null);
+        Read early = history.read("an early update", seat);
+        call.acknowledged("L1", 3);
+        Read late = history.read("a late update", seat);
+        scene.read(seat, "L1", "a", "b").decidedOnIn(early);
+        scene.read(seat, "L1", "", "b").decidedOnIn(late);
+        assertThat(scene.broken()).isEmpty();
+        kept.decidedOnIn(late);
+        assertThat(scene.broken()).containsExactly(Promise.ERASURE);
+    }
+
+    @Test
     void anErasureReachesOnlyItsStreamBeforeItsPlace() {
         write(1, "a", "s", "t");
         write(2, "b", "t");

@@ -28,10 +28,10 @@ class UpdateMutantTests {
         return Stream.of(
                 Arguments.of("shares a read index with later reads", ReadIndexes.class, "ReadIndexes$Waiter.cameAfter",
                         Mix.STREAMS, STALE),
-                Arguments.of("confirms no decision", UpdateMachine.class, "UpdateMachine.needsConfirmation",
+                Arguments.of("confirms no decision", UpdateMachine.class, "UpdateMachine.predatesCall",
                         Mix.STREAMS, "an update .*" + STALE),
-                Arguments.of("lets a stale decision stand", UpdateMachine.class, "UpdateMachine.hasNews", Mix.STREAMS,
-                        "an update .*(lacks|does not return)"),
+                Arguments.of("decides on what was erased before the call", UpdateMachine.class,
+                        "UpdateMachine.predatesCall", Mix.ERASURES, "an update .* decides on .* was acknowledged"),
                 Arguments.of("leaves what is new out of a history", UpdateMachine.class, "List.addAll", Mix.STREAMS,
                         "an update .*(lacks|does not return)"),
                 Arguments.of("continues a history across an erasure", BinaryPages.class,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the steps of one update: what is read, when the application's function runs, and when the update ends (rules
- * T16 and T17). An update whose append is written, or may be, ends without a further step.
+ * T16 and T17). Only a conflict or a position that is gone leads from a decision to a further step.
  *
  * @param <E> the type of a history's entries
  */
@@ -19,8 +19,12 @@ public final class UpdateMachine<E> {
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** All that has been read of the streams. Immutable. */
-    public record Known<E>(List<E> entries, ReadResult end) {}
+    /**
+     * All that has been read of the streams. Immutable.
+     *
+     * @param confirmedNanos the history reflects all values and erasures that were delivered anywhere before this time
+     */
+    public record Known<E>(List<E> entries, ReadResult end, long confirmedNanos) {}
 
     /** What the caller does next. */
     public sealed interface Step {}
@@ -36,21 +40,22 @@ public final class UpdateMachine<E> {
     /** The caller runs the function on {@link #known}, and appends the result on the condition of that history. */
     public record Decide() implements Step {}
 
-    /** Nothing is written, and the caller reports the last result or failure. */
+    /** The caller reports the last result or failure. */
     public record End() implements Step {}
 
+    private final long calledNanos;
     private final long begunNanos;
     private @Nullable Known<E> known;
-    private Read reading = new Read(null, false, 0);
-    /** Whether the history has all that was delivered anywhere before the update began. */
-    private boolean isConfirmed;
-    /** Whether the last decision stands unless the present read finds something. */
-    private boolean isConfirming;
+    private Read reading = new Read(null, true, 0);
     private long pauseNanos;
 
-    /** @param inherited what an earlier update has read of the same streams; null for nothing */
-    public UpdateMachine(@Nullable Known<E> inherited, long nowNanos) {
+    /**
+     * @param inherited what an earlier update has read of the same streams; null for nothing
+     * @param calledNanos when the application called the update, which may since have waited for its turn
+     */
+    public UpdateMachine(@Nullable Known<E> inherited, long calledNanos, long nowNanos) {
         this.known = inherited;
+        this.calledNanos = calledNanos;
         this.begunNanos = nowNanos;
     }
 
@@ -68,8 +73,14 @@ public final class UpdateMachine<E> {
         if (known != null && known.end.mayPassErasure()) {
             known = null;
         }
-        reading = new Read(known == null ? null : known.end, isLinearizable, pauseNanosMax);
+        reading = known == null ? new Read(null, true, pauseNanosMax)
+                : new Read(known.end, isLinearizable || predatesCall(known), pauseNanosMax);
         return reading;
+    }
+
+    /** The append's condition would notice a value that such a history lacks, but no erasure. */
+    private boolean predatesCall(Known<E> history) {
+        return history.confirmedNanos - calledNanos <= 0;
     }
 
     private Step readAnew() {
@@ -83,37 +94,21 @@ public final class UpdateMachine<E> {
         if (before != null && (end.mayPassErasure() || !end.log().equals(before.end.log()))) {
             return readAnew();
         }
-        known = before == null ? new Known<>(entries, end) : joined(before, entries, end);
-        isConfirmed = reading.isLinearizable || (isConfirmed && before != null);
-        boolean stands = isConfirming && before != null && !hasNews(entries);
-        isConfirming = false;
-        return stands ? new End() : new Decide();
-    }
-
-    private boolean hasNews(List<E> entries) {
-        return !entries.isEmpty();
+        known = before == null ? new Known<>(entries, end, begunNanos) : joined(before, entries, end);
+        return new Decide();
     }
 
     private Known<E> joined(Known<E> before, List<E> entries, ReadResult end) {
         List<E> all = new ArrayList<>(before.entries);
         all.addAll(entries);
         return new Known<>(all, new ReadResult(end.log(), end.next(), end.served(), before.end.isComplete(),
-                before.end.hasOmittedErased() || end.hasOmittedErased(), false));
+                before.end.hasOmittedErased() || end.hasOmittedErased(), false),
+                reading.isLinearizable ? begunNanos : before.confirmedNanos);
     }
 
     /** Says that no learner has what the last {@link Read} asked for. */
     public Step onReadGone() {
-        return reading.after == null && reading.isLinearizable ? new End() : readAnew();
-    }
-
-    /** Says that the function has appended nothing or has thrown, or that its append was refused for good. */
-    public Step onUnwritten() {
-        isConfirming = needsConfirmation();
-        return isConfirming ? read(true, 0) : new End();
-    }
-
-    private boolean needsConfirmation() {
-        return !isConfirmed;
+        return reading.after == null ? new End() : readAnew();
     }
 
     /** Says that another writer has changed the streams. */

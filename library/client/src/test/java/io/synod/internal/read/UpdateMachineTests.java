@@ -17,7 +17,7 @@ class UpdateMachineTests {
 
     private static final Read ANEW = new Read(null, true, 0);
 
-    private final UpdateMachine<String> machine = new UpdateMachine<>(null, 0);
+    private final UpdateMachine<String> machine = new UpdateMachine<>(null, 0, 10);
 
     private static ReadResult at(long log, long instance, boolean mayPassErasure) {
         return new ReadResult(new LogId(log), LogPosition.atStartOf(instance), instance, true, false, mayPassErasure);
@@ -32,30 +32,38 @@ class UpdateMachineTests {
     }
 
     @BeforeEach
-    void readWithoutAQuorum() {
-        assertThat(machine.begin()).isEqualTo(new Read(null, false, 0));
+    void readWithAQuorum() {
+        assertThat(machine.begin()).isEqualTo(ANEW);
         assertThat(machine.onRead(List.of("a"), at(5))).isEqualTo(new Decide());
     }
 
     @Test
-    void t16ADecisionWithoutAnAppendStandsOnceAQuorumHasNothingNew() {
-        assertThat(machine.onUnwritten()).isEqualTo(new Read(at(5), true, 0));
-        assertThat(machine.onRead(List.of(), at(9))).isEqualTo(new End());
+    void t16AnUpdateSparesTheQuorumOnlyIfOneWasAskedAfterItsCall() {
+        assertThat(new UpdateMachine<>(machine.known(), 9, 20).begin()).isEqualTo(new Read(at(5), false, 0));
+        assertThat(new UpdateMachine<>(machine.known(), 10, 20).begin()).isEqualTo(new Read(at(5), true, 0));
     }
 
     @Test
-    void t16AStaleDecisionIsMadeAgainAndThenNeedsNoQuorum() {
-        var _ = machine.onUnwritten();
-        assertThat(machine.onRead(List.of("b"), at(9))).isEqualTo(new Decide());
-        assertThat(history()).containsExactly("a", "b");
-        assertThat(machine.onUnwritten()).isEqualTo(new End());
+    void t16OnlyAReadWithAQuorumServesTheUpdatesThatHaveComeSince() {
+        for (boolean asksQuorum : List.of(true, false)) {
+            var second = new UpdateMachine<>(machine.known(), asksQuorum ? 11 : 9, 20);
+            var _ = second.begin();
+            var _ = second.onRead(List.of("b"), at(9));
+            assertThat(new UpdateMachine<>(second.known(), 15, 30).begin()).isEqualTo(new Read(at(9), !asksQuorum, 0));
+        }
+    }
+
+    @Test
+    void t16AHistoryThatAnErasureHasMetIsReadAgainWithAQuorum() {
+        var met = new UpdateMachine.Known<>(List.of("a"), at(1, 5, true), 10);
+        assertThat(new UpdateMachine<>(met, 0, 20).begin()).isEqualTo(ANEW);
     }
 
     @Test
     void t17OnlyWhatIsNewIsReadAfterAConflictAndByTheNextUpdate() {
         assertThat(machine.onConflict(0)).isEqualTo(new Read(at(5), false, 0));
         var _ = machine.onRead(List.of("b"), at(9));
-        assertThat(new UpdateMachine<>(machine.known(), 0).begin()).isEqualTo(new Read(at(9), false, 0));
+        assertThat(new UpdateMachine<>(machine.known(), 0, 20).begin()).isEqualTo(new Read(at(9), false, 0));
         assertThat(machine.onConflict(0)).isEqualTo(new Read(at(9), true, 2_000_000));
         assertThat(machine.onConflict(TimeUnit.SECONDS.toNanos(31))).isEqualTo(new End());
     }
@@ -72,7 +80,7 @@ class UpdateMachineTests {
 
     @Test
     void onlyALinearizableReadFromTheBeginningFindsTheLogGone() {
-        var _ = machine.onUnwritten();
+        var _ = machine.onConflict(0);
         assertThat(machine.onReadGone()).isEqualTo(ANEW);
         assertThat(machine.onReadGone()).isEqualTo(new End());
     }

@@ -14,20 +14,25 @@ import io.synod.simulation.learner.Refusal;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Updates one stream again and again by the steps of an {@link UpdateMachine}, at any learner, and passes each history
  * on to the next update. The history on which an update ends is recorded as a linearizable read. If the update has
- * written, that read reaches up to the written value.
+ * written, that read reaches up to the written value. Some updates are called in pairs and wait for their turns, so
+ * that the second needs no quorum.
  */
 public final class StreamUpdater implements Application {
 
     private static final long INTERVAL_NANOS_MIN = 50_000_000L;
     private static final long INTERVAL_NANOS_MAX = 1_000_000_000L;
+
+    private record Call(Read claim, long nanos) {}
 
     private final ClientHost host;
     private final History history;
@@ -36,7 +41,7 @@ public final class StreamUpdater implements Application {
     private final SeededRandom random;
     private final String stream;
     private final long intervalNanosMean;
-    private UpdateMachine.@Nullable Known<Reads.Entry> heritage;
+    private final Queue<Call> waiting = new ArrayDeque<>();
     /** Where the history begins. */
     private LogPosition first = LogPosition.NOWHERE;
     private boolean resting;
@@ -53,17 +58,24 @@ public final class StreamUpdater implements Application {
 
     @Override
     public void started() {
+        waiting.clear();
         updateLater(null);
     }
 
     private void updateLater(UpdateMachine.@Nullable Known<Reads.Entry> left) {
-        heritage = left;
         host.after(1 + random.exponential(intervalNanosMean), () -> {
             if (!resting) {
-                Update update = new Update();
+                Update update = new Update(waiting.isEmpty() ? call() : waiting.remove(), left);
                 update.take(update.machine.begin());
             }
         });
+        if (waiting.isEmpty() && random.between(0, 3) == 0) {
+            waiting.addAll(List.of(call(), call()));
+        }
+    }
+
+    private Call call() {
+        return new Call(history.read(toString(), Selection.of(stream)), host.nowNanos());
     }
 
     @Override
@@ -87,22 +99,19 @@ public final class StreamUpdater implements Application {
 
     private final class Update {
 
-        private final UpdateMachine<Reads.Entry> machine = new UpdateMachine<>(heritage, host.nowNanos());
-        private final Read claim = history.read(StreamUpdater.this.toString(), Selection.of(stream));
-        /** The values on which the function has last decided to write nothing; null after any other result. */
-        private @Nullable List<Reads.Entry> declined;
+        private final UpdateMachine<Reads.Entry> machine;
+        private final Read claim;
+
+        Update(Call call, UpdateMachine.@Nullable Known<Reads.Entry> heritage) {
+            machine = new UpdateMachine<>(heritage, call.nanos, host.nowNanos());
+            claim = call.claim;
+        }
 
         void take(UpdateMachine.Step step) {
             switch (step) {
                 case UpdateMachine.Read read -> host.after(random.between(0, read.pauseNanosMax()), () -> read(read));
                 case UpdateMachine.Decide _ -> decide(Objects.requireNonNull(machine.known()));
-                case UpdateMachine.End _ -> {
-                    if (declined != null) {
-                        ReadResult end = Objects.requireNonNull(machine.known()).end();
-                        record(declined, end, end.next());
-                    }
-                    updateLater(machine.known());
-                }
+                case UpdateMachine.End _ -> updateLater(machine.known());
             }
         }
 
@@ -118,7 +127,6 @@ public final class StreamUpdater implements Application {
                                     page.delivered() + 1, false, page.hasOmittedErased(), page.mayPassErasure())));
                         } else if (answer instanceof Answer.Failed<Reads.Page>(Refusal.Reason reason, _)
                                 && (reason == Refusal.Reason.GONE || reason == Refusal.Reason.OTHER_LOG)) {
-                            declined = null;
                             take(machine.onReadGone());
                         } else {
                             updateLater(null);
@@ -127,9 +135,11 @@ public final class StreamUpdater implements Application {
         }
 
         private void decide(UpdateMachine.Known<Reads.Entry> known) {
-            declined = resting || random.nextBoolean() ? known.entries() : null;
-            if (declined != null) {
-                take(machine.onUnwritten());
+            Read given = history.read(StreamUpdater.this.toString(), Selection.of(stream));
+            record(given, known, known.end().next());
+            given.decidedOnIn(claim);
+            if (resting || random.nextBoolean()) {
+                end(known, known.end().next());
                 return;
             }
             String id = writes.newId();
@@ -147,22 +157,25 @@ public final class StreamUpdater implements Application {
                 case AppendOutcome.Impossible why when why.obstacle() == AppendOutcome.Obstacle.GONE
                         || why.obstacle() == AppendOutcome.Obstacle.OTHER_LOG ->
                         take(machine.onPositionGone(host.nowNanos()));
-                case AppendOutcome.Submitted(ValueOutcome.Decided at) when at.log().equals(known.end().log()) -> {
-                    record(known.entries(), known.end(), new LogPosition(at.instance(), Math.max(0, at.index())));
-                    updateLater(known);
-                }
+                case AppendOutcome.Submitted(ValueOutcome.Decided at) when at.log().equals(known.end().log()) ->
+                        end(known, new LogPosition(at.instance(), Math.max(0, at.index())));
                 default -> updateLater(known);
             }
         }
 
-        private void record(List<Reads.Entry> entries, ReadResult end, LogPosition reached) {
-            claim.from(end.log().toString(), Position.inHistory(first));
-            if (!end.mayPassErasure()) {
-                claim.servedAfter(end.served() - 1);
-            }
-            entries.forEach(entry -> claim.returned(Position.inHistory(entry.position()), entry.id()));
-            claim.reached(Position.inHistory(reached));
+        private void end(UpdateMachine.Known<Reads.Entry> known, LogPosition reached) {
+            record(claim, known, reached);
             claim.endedLinearizable();
+            updateLater(known);
+        }
+
+        private void record(Read read, UpdateMachine.Known<Reads.Entry> known, LogPosition reached) {
+            read.from(known.end().log().toString(), Position.inHistory(first));
+            if (!known.end().mayPassErasure()) {
+                read.servedAfter(known.end().served() - 1);
+            }
+            known.entries().forEach(entry -> read.returned(Position.inHistory(entry.position()), entry.id()));
+            read.reached(Position.inHistory(reached));
         }
     }
 }
