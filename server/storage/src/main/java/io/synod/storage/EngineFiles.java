@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -37,6 +38,10 @@ public final class EngineFiles {
     private static final int HEADER_BYTES = 7;
     /** A record is whole, or the first, a middle or the last part of a longer record. Unwritten bytes have type 0. */
     private static final int PLAIN_TYPE_MAX = 4;
+    private static final int WHOLE = 1;
+    private static final int FIRST_PART = 2;
+    private static final int MIDDLE_PART = 3;
+    private static final int LAST_PART = 4;
     private static final int MASK_ROTATION = 15;
     private static final int MASK_DELTA = 0xa282ead8;
 
@@ -49,6 +54,14 @@ public final class EngineFiles {
      * @throws IOException if a file cannot be read or is damaged; the message names the file
      */
     public static void requireOpenable(Path directory) throws IOException {
+        requireSoundRecords(manifest(directory), true);
+        for (Path log : files(directory, ".log")) {
+            requireSoundRecords(log, false);
+        }
+    }
+
+    /** Returns the MANIFEST that an opening would read. */
+    static Path manifest(Path directory) throws IOException {
         Path current = directory.resolve("CURRENT");
         if (!Files.exists(current)) {
             throw new IOException(current + " is missing");
@@ -57,9 +70,44 @@ public final class EngineFiles {
         if (!named.matches("MANIFEST-\\d+\n") || !Files.exists(directory.resolve(named.strip()))) {
             throw new IOException(current + " is damaged, or the MANIFEST that it names is missing");
         }
-        requireSoundRecords(directory.resolve(named.strip()), true);
-        for (Path log : files(directory, ".log")) {
-            requireSoundRecords(log, false);
+        return directory.resolve(named.strip());
+    }
+
+    /** Returns how many bytes of a MANIFEST come before its first bad record. */
+    static long soundBytes(Path manifest) throws IOException {
+        try (InputStream in = Files.newInputStream(manifest)) {
+            for (long offset = 0;; offset += BLOCK_BYTES) {
+                ByteBuffer block = ByteBuffer.wrap(in.readNBytes(BLOCK_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+                int at = firstBadRecord(block);
+                if (at >= 0 || block.limit() < BLOCK_BYTES) {
+                    return offset + (at >= 0 ? at : block.limit());
+                }
+            }
+        } catch (IOException e) {
+            throw new IOException(manifest + " cannot be read: " + e, e);
+        }
+    }
+
+    /** Appends a record to the bytes of a MANIFEST, in as many parts as its blocks require. */
+    static void appendRecord(ByteArrayOutputStream manifest, byte[] payload) {
+        boolean isFirst = true;
+        for (int at = 0; at < payload.length;) {
+            int room = BLOCK_BYTES - manifest.size() % BLOCK_BYTES;
+            if (room < HEADER_BYTES) {
+                manifest.writeBytes(new byte[room]);
+                continue;
+            }
+            int length = Math.min(room - HEADER_BYTES, payload.length - at);
+            boolean isLast = at + length == payload.length;
+            int type = isFirst ? (isLast ? WHOLE : FIRST_PART) : (isLast ? LAST_PART : MIDDLE_PART);
+            CRC32C crc = new CRC32C();
+            crc.update(type);
+            crc.update(payload, at, length);
+            manifest.writeBytes(ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(masked(crc))
+                    .putShort((short) length).put((byte) type).array());
+            manifest.write(payload, at, length);
+            at += length;
+            isFirst = false;
         }
     }
 

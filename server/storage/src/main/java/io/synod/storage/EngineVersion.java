@@ -28,6 +28,9 @@ public record EngineVersion(int major, int minor) {
     private static final int TABLE_FORMAT_OF_EARLIER_RELEASES = 7;
     /** A sorted file ends with its format, in 4 bytes of little endian, and with a magic number of 8 bytes. */
     private static final int FORMAT_FROM_END = 12;
+    /** Formats from 6 on have a second magic number, which tells format 7 from format 5 with a flipped bit. */
+    private static final int SECOND_MAGIC = 0x3e007a00;
+    private static final int SECOND_MAGIC_FROM_END = 52;
     private static final Pattern WRITER = Pattern.compile("rocksdb_version=(\\d{1,4})\\.(\\d{1,4})\\.");
 
     /** Returns the version of the native library, which must be loaded. */
@@ -46,6 +49,14 @@ public record EngineVersion(int major, int minor) {
             // A version without that setting sets no such flag.
             return tables;
         }
+    }
+
+    /**
+     * An iterator of RocksDB 7.9 frees memory twice if it cannot open a file of level 0 behind a file that deletes a
+     * range. That of 9.8 does not.
+     */
+    boolean mayCrashOnUnopenableFile() {
+        return isBefore(new EngineVersion(9, 8));
     }
 
     private boolean isBefore(EngineVersion other) {
@@ -69,7 +80,7 @@ public record EngineVersion(int major, int minor) {
     void requireKnownFormats(Path directory) throws IOException {
         if (isBefore(OF_EARLIER_RELEASES)) {
             for (Path file : EngineFiles.files(directory, ".sst")) {
-                if (formatOf(file) == TABLE_FORMAT_OF_EARLIER_RELEASES) {
+                if (isOfEarlierRelease(file)) {
                     throw new StoreUnusableException(file + " is in the format of RocksDB " + OF_EARLIER_RELEASES
                             + ", and this process has RocksDB " + this + remedy(OF_EARLIER_RELEASES));
                 }
@@ -77,13 +88,15 @@ public record EngineVersion(int major, int minor) {
         }
     }
 
-    private static int formatOf(Path sorted) throws IOException {
+    private static boolean isOfEarlierRelease(Path sorted) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(sorted.toFile(), "r")) {
-            if (file.length() < FORMAT_FROM_END) {
-                return 0;
+            if (file.length() < SECOND_MAGIC_FROM_END) {
+                return false;
             }
+            file.seek(file.length() - SECOND_MAGIC_FROM_END);
+            int magic = file.readInt();
             file.seek(file.length() - FORMAT_FROM_END);
-            return Integer.reverseBytes(file.readInt());
+            return magic == SECOND_MAGIC && Integer.reverseBytes(file.readInt()) == TABLE_FORMAT_OF_EARLIER_RELEASES;
         }
     }
 

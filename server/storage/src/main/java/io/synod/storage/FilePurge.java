@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.protocol.InstanceRanges.Range;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,8 +80,9 @@ public final class FilePurge {
      * @param commits is held by whoever commits
      * @param isKept says under that lock whether a key is still kept; the records of a file are replaced only if the
      *     highest of them is
+     * @return the kept keys that lie in no file, and so were not replaced
      */
-    public void replace(ColumnFamilyHandle family, NavigableSet<Long> instances, LongFunction<byte[]> record,
+    public List<Long> replace(ColumnFamilyHandle family, NavigableSet<Long> instances, LongFunction<byte[]> record,
             Lock commits, LongPredicate isKept) throws RocksDBException, IOException, InterruptedException {
         List<FileSpan> spans = flatten(family);
         if (spans.isEmpty() || spans.getLast().last() < instances.last()) {
@@ -112,19 +114,31 @@ public final class FilePurge {
             }
             rewrite(family, span, merging);
         }
-        requireDropped(inNoFile, commits, isKept);
-    }
-
-    private void requireDropped(NavigableSet<Long> instances, Lock commits, LongPredicate isKept)
-            throws IOException, InterruptedException {
         commits.lockInterruptibly();
         try {
-            if (!instances.isEmpty() && isKept.test(instances.last())) {
-                throw new IOException("no file in " + directory + " has the record of instance " + instances.last());
-            }
+            return inNoFile.stream().filter(isKept::test).toList();
         } finally {
             commits.unlock();
         }
+    }
+
+    /**
+     * Durably adds records as a file of their own, and merges it with the files that it overlaps. In level 0 it would
+     * be joined with files that are far away.
+     */
+    public void add(ColumnFamilyHandle family, Range instances, LongFunction<byte[]> record)
+            throws RocksDBException, IOException, InterruptedException {
+        // RocksDB flushes the memtables first if they overlap the file.
+        requireRoom(SPARE_BYTES + db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"));
+        try (SortedFiles.Patch patch = sortedFiles.patch()) {
+            for (long instance = instances.first(); instance <= instances.last(); instance++) {
+                patch.put(FileSpan.key(instance), record.apply(instance));
+            }
+            patch.finish();
+            var unused = flatten(family);
+            patch.addTo(db, family);
+        }
+        var unused = flatten(family);
     }
 
     /** Deletes the records below a key, which rewrites the file that holds that key. */
@@ -196,6 +210,11 @@ public final class FilePurge {
             if (span.files().size() > 1) {
                 requireRewritable(span);
                 rewrite(family, span, merging);
+                // RocksDB only moves two files of level 0 if the newer one ends with the first key of the older one.
+                if (FileSpan.of(db, family).stream()
+                        .anyMatch(left -> left.files().stream().filter(span.files()::contains).count() > 1)) {
+                    db.compactRange(family, FileSpan.key(span.first()), FileSpan.key(span.last()), joining);
+                }
                 hasMerged = true;
             } else if (span.hasLevelZero()) {
                 requireRoom(0);
@@ -229,7 +248,7 @@ public final class FilePurge {
         }
     }
 
-    private void beginNextLog() throws RocksDBException, IOException, InterruptedException {
+    void beginNextLog() throws RocksDBException, IOException, InterruptedException {
         requireRoom(0);
         try (WriteOptions synced = new WriteOptions().setSync(true)) {
             db.delete(families.getFirst(), synced, NO_RECORD);
@@ -313,19 +332,19 @@ public final class FilePurge {
         }
     }
 
-    private void requireRoom(long bytes) throws IOException, InterruptedException {
+    void requireRoom(long bytes) throws IOException, InterruptedException {
         requireRunning();
         long free = freeBytes.getAsLong();
         if (free < bytes + SPARE_BYTES) {
             throw new IOException("the disk of " + directory + " has " + free + " bytes free, and the next step of"
-                    + " the erasure needs " + (bytes + SPARE_BYTES));
+                    + " the erasure or repair needs " + (bytes + SPARE_BYTES));
         }
         if (!LogRotation.hasSpareDescriptors(directory)) {
-            throw new IOException("the process cannot open enough files in " + directory + " for an erasure");
+            throw new IOException("the process cannot open enough files in " + directory + " for an erasure or repair");
         }
     }
 
-    private void requireRunning() throws IOException, InterruptedException {
+    void requireRunning() throws IOException, InterruptedException {
         if (stopped) {
             throw new IOException("the store is closed");
         }

@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.protocol.InstanceRanges;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,6 +58,16 @@ record FileSpan(long first, long last, long bytes, List<String> files, boolean h
             isInRun = isSmall && runs.getLast().bytes < SMALL_FILES_MIN * SMALL_BYTES;
         }
         return runs.stream().filter(run -> run.files.size() >= SMALL_FILES_MIN).toList();
+    }
+
+    /** Returns those of some instances that lie in this span. */
+    InstanceRanges within(InstanceRanges instances) {
+        return instances.intersection(InstanceRanges.of(Math.max(1, first), last));
+    }
+
+    /** Returns the files that the engine still has, the newer ones first. */
+    List<ListedFile> listed(RocksEngine engine, int family) {
+        return ListedFile.of(engine, family).stream().filter(file -> files.contains(file.name())).toList();
     }
 
     private FileSpan with(FileSpan later) {

@@ -69,8 +69,18 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /** The purpose for which an engine is opened. */
-    private enum Purpose {
+    enum Purpose {
         MAKE, USE, READ
+    }
+
+    /** How much damage of sorted files an engine puts up with ({@link TolerantOpening}). */
+    enum Checks {
+        /** RocksDB's paranoid checks are on, and each file must have its size. */
+        EVERY_FILE,
+        /** RocksDB's paranoid checks are on. They may overlook a missing file until it is read. */
+        PARANOID,
+        /** Only reads fail. A failed compaction is tried again each second. */
+        LENIENT
     }
 
     private static final Logger logger = Logger.of(RocksEngine.class);
@@ -80,7 +90,7 @@ public final class RocksEngine implements AutoCloseable {
     /** The index of a file has a whole key only for one of so many blocks, and differences for the others. */
     private static final int INDEX_RESTART_INTERVAL = 16;
     /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
-    private static final long MANIFEST_BYTES_MAX = 16 << 20;
+    static final long MANIFEST_BYTES_MAX = 16 << 20;
     private static final long INFO_LOG_BYTES_MAX = 16 << 20;
 
     /** Matches RocksDB's messages for the operations that can run out of room before a sync, also on Windows. */
@@ -88,6 +98,7 @@ public final class RocksEngine implements AutoCloseable {
             + "|WriteFile|Failed to (pre-allocate|create a NewWritableFile|link)");
     private static final Pattern TOO_MANY_FILES = Pattern.compile("[Ww]hile (re)?open.*: Too many open files");
 
+    private final Path directory;
     private final StoreIdentity identity;
     private final String syncActivity;
     /** The mark is null if the engine is open only for reading. */
@@ -101,11 +112,14 @@ public final class RocksEngine implements AutoCloseable {
     private final RocksDB db;
     private final FilePurge purge;
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    /** The watch is null if RocksDB itself stops after a failed flush. */
+    private @Nullable FlushWatch flushWatch;
     private long begun;
     private volatile LongSupplier freeBytes;
 
-    private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes, List<byte[]> names)
-            throws RocksDBException, IOException {
+    private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Checks checks, Sizes sizes,
+            List<byte[]> names) throws RocksDBException, IOException {
+        this.directory = directory;
         this.identity = identity;
         syncActivity = identity.role().name().toLowerCase(Locale.ROOT) + "'s sync";
         boolean create = purpose == Purpose.MAKE;
@@ -113,7 +127,7 @@ public final class RocksEngine implements AutoCloseable {
                 : SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
         WriteSteps steps = purpose == Purpose.USE ? WriteSteps.of(directory) : WriteSteps.LARGE;
         options = new DBOptions().setCreateIfMissing(create).setCreateMissingColumnFamilies(create)
-                .setErrorIfExists(create)
+                .setErrorIfExists(create).setParanoidChecks(checks != Checks.LENIENT)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setRecycleLogFileNum(identity.role() == RoleType.ACCEPTOR ? LOGS_RECYCLED : 0)
                 .setAtomicFlush(true).setMaxManifestFileSize(MANIFEST_BYTES_MAX)
@@ -140,6 +154,12 @@ public final class RocksEngine implements AutoCloseable {
                 // An erasure rewrites whole files, so a merge makes none that is larger than a flush would.
                 .setTargetFileSizeBase(sizes.memtableBytes())
                 .setMaxWriteBufferNumber(sizes.memtablesMax());
+        if (checks == Checks.LENIENT) {
+            // Commits must not wait for a compaction that cannot succeed.
+            familyOptions.setLevel0SlowdownWritesTrigger(Integer.MAX_VALUE).setLevel0StopWritesTrigger(Integer.MAX_VALUE)
+                    .setSoftPendingCompactionBytesLimit(0).setHardPendingCompactionBytesLimit(0);
+            options.setMaxLogFileSize(INFO_LOG_BYTES_MAX);
+        }
         sortedFiles = new SortedFiles(directory, options, familyOptions, steps, FileChannel::open);
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions));
@@ -165,7 +185,8 @@ public final class RocksEngine implements AutoCloseable {
     /** Creates an empty engine that records the store's identity, and closes the engine. */
     public static void make(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
         NativeCode.load(null);
-        try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Sizes.USUAL, List.of(families));
+        try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Checks.EVERY_FILE, Sizes.USUAL,
+                List.of(families));
                 WriteBatch batch = new WriteBatch()) {
             engine.begin(0, batch);
             batch.put(engine.family(0), IDENTITY, record(identity));
@@ -186,26 +207,30 @@ public final class RocksEngine implements AutoCloseable {
      */
     public static RocksEngine open(Path directory, StoreIdentity identity, Sizes sizes, byte[]... families)
             throws IOException {
-        NativeCode.load(null);
         SortedFiles.deleteLeftovers(directory);
-        return open(directory, identity, Purpose.USE, sizes, families);
+        return open(directory, identity, Purpose.USE, Checks.EVERY_FILE, sizes, List.of(families));
     }
 
     /** Opens an engine that nobody uses, as {@link #open} does, but changes none of its files and takes no commits. */
     public static RocksEngine openToRead(Path directory, StoreIdentity identity, byte[]... families)
             throws IOException {
-        NativeCode.load(null);
-        return open(directory, identity, Purpose.READ, Sizes.USUAL, families);
+        return open(directory, identity, Purpose.READ, Checks.EVERY_FILE, Sizes.USUAL, List.of(families));
     }
 
-    private static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Sizes sizes,
-            byte[]... families) throws IOException {
+    static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Checks checks, Sizes sizes,
+            List<byte[]> families) throws IOException {
+        NativeCode.load(null);
         EngineVersion.running().requireKnownFormats(directory);
         EngineFiles.requireOpenable(directory);
         try {
-            RocksEngine engine = new RocksEngine(directory, identity, purpose, sizes, List.of(families));
+            RocksEngine engine = new RocksEngine(directory, identity, purpose, checks, sizes, families);
             engine.requireIdentity();
-            engine.requireSortedFiles(directory);
+            if (checks == Checks.EVERY_FILE) {
+                engine.requireSortedFiles();
+            } else if (checks == Checks.LENIENT && purpose == Purpose.USE) {
+                engine.flushWatch = new FlushWatch(engine);
+                engine.flushWatch.start();
+            }
             return engine;
         } catch (RocksDBException e) {
             Path sorted = null;
@@ -245,7 +270,7 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /** Closes the engine and throws if a sorted file is missing or cut short. RocksDB has not opened them all. */
-    private void requireSortedFiles(Path directory) throws IOException {
+    private void requireSortedFiles() throws IOException {
         for (var file : db.getLiveFilesMetaData()) {
             Path path = directory.resolve(file.fileName().replace("/", ""));
             // A merge may have deleted the file meanwhile.
@@ -288,6 +313,25 @@ public final class RocksEngine implements AutoCloseable {
             return new ResourceExhaustedException("RocksDB " + what + ": " + cause.getMessage(), cause);
         }
         return new IOException("RocksDB " + what + ": " + cause.getMessage(), cause);
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public StoreIdentity identity() {
+        return identity;
+    }
+
+    SortedFiles sortedFiles() {
+        return sortedFiles;
+    }
+
+    /** @throws IOException if the engine's flushes have kept failing, and RocksDB itself does not say so */
+    void requireFlushing() throws IOException {
+        if (flushWatch != null) {
+            flushWatch.requireFlushing();
+        }
     }
 
     public RocksDB db() {
@@ -390,6 +434,17 @@ public final class RocksEngine implements AutoCloseable {
         }
     }
 
+    /** Flushes, and throws if the engine has failed in another way than by a compaction that met damage. */
+    void flushUnlessStoppedByDamage() throws RocksDBException {
+        try (FlushOptions wait = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            db.flush(wait, families);
+        } catch (RocksDBException e) {
+            if (!ReadFailures.suggestsDamage(e)) {
+                throw e;
+            }
+        }
+    }
+
     /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     public void settle() {
         flush();
@@ -398,6 +453,9 @@ public final class RocksEngine implements AutoCloseable {
 
     @Override
     public void close() {
+        if (flushWatch != null) {
+            flushWatch.close();
+        }
         families.forEach(ColumnFamilyHandle::close);
         db.close();
         purge.close();

@@ -16,6 +16,7 @@ import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileWriter;
 
 /**
@@ -46,6 +47,8 @@ public final class SortedFiles implements AutoCloseable {
     private static final String FILE = "sorted.forming";
     /** The name under which a {@link Patch} is written, by another thread. */
     private static final String PATCH_FILE = "patch.forming";
+    /** The directory below which each {@link Replacement} is written. */
+    static final String REPLACEMENTS = "mended.forming";
 
     private final Path file;
     private final Path patchFile;
@@ -69,6 +72,7 @@ public final class SortedFiles implements AutoCloseable {
     static void deleteLeftovers(Path engine) throws IOException {
         Files.deleteIfExists(engine.resolveSibling(FILE));
         Files.deleteIfExists(engine.resolveSibling(PATCH_FILE));
+        StoreFiles.deleteTree(engine.resolveSibling(REPLACEMENTS));
     }
 
     /** Adds records to a column family, all or none. The records are durable on return. */
@@ -85,7 +89,13 @@ public final class SortedFiles implements AutoCloseable {
             }
             writer.finish();
         }
-        db.ingestExternalFile(family, List.of(file.toString()), whole);
+        try {
+            db.ingestExternalFile(family, List.of(file.toString()), whole);
+        } catch (RocksDBException e) {
+            // The store may go on, and no purge would find the values in this file.
+            Files.deleteIfExists(file);
+            throw e;
+        }
     }
 
     /** Syncs after each step. RocksDB's own steps would leave the last megabyte to a single sync. */
@@ -118,12 +128,22 @@ public final class SortedFiles implements AutoCloseable {
         }
     }
 
+    /** Returns a reader that has no file open yet. */
+    SstFileReader reader() {
+        return new SstFileReader(options);
+    }
+
     /** Begins a patch. Only one may be open at a time. */
     Patch patch() throws RocksDBException, IOException {
-        Files.deleteIfExists(patchFile);
-        Patch patch = new Patch();
+        return patch(patchFile);
+    }
+
+    /** Begins a sorted file under a name of its own. */
+    Patch patch(Path path) throws RocksDBException, IOException {
+        Files.deleteIfExists(path);
+        Patch patch = new Patch(path);
         try {
-            patch.writer.open(patchFile.toString());
+            patch.writer.open(path.toString());
         } catch (RocksDBException e) {
             patch.close();
             throw e;
@@ -135,14 +155,19 @@ public final class SortedFiles implements AutoCloseable {
     final class Patch implements AutoCloseable {
 
         private final SstFileWriter writer = new SstFileWriter(environment, options);
+        private final Path path;
         private long unsyncedBytes;
+
+        private Patch(Path path) {
+            this.path = path;
+        }
 
         void put(byte[] key, byte[] value) throws RocksDBException, IOException {
             writer.put(key, value);
             unsyncedBytes += value.length;
             if (steps.awaitsEach() && unsyncedBytes >= steps.bytes()) {
                 unsyncedBytes = 0;
-                syncStep(patchFile);
+                syncStep(path);
             }
         }
 
@@ -156,13 +181,13 @@ public final class SortedFiles implements AutoCloseable {
 
         /** Makes the finished patch a durable part of a column family. */
         void addTo(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
-            db.ingestExternalFile(family, List.of(patchFile.toString()), whole);
+            db.ingestExternalFile(family, List.of(path.toString()), whole);
         }
 
         @Override
         public void close() throws IOException {
             writer.close();
-            Files.deleteIfExists(patchFile);
+            Files.deleteIfExists(path);
         }
     }
 

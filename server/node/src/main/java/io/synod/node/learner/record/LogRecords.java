@@ -21,14 +21,16 @@ import java.util.List;
  * <tr><th>key</th><th>value</th></tr>
  * <tr><td>{@code identity}, {@code commit}</td><td>see {@link io.synod.storage.RocksEngine}</td></tr>
  * <tr><td>{@code first}</td><td>the first instance that is kept, 8</td></tr>
- * <tr><td>{@code sorted}</td><td>the last instance that went to a sorted file and not to the log of writes, 8</td></tr>
+ * <tr><td>{@code sorted}</td><td>an instance that the log has reached, 8. Releases up to 0.5.0 may leave it behind
+ *     the last one</td></tr>
  * <tr><td>{@code log}</td><td>the log, 8</td></tr>
  * <tr><td>{@code mark/} and an instance, 8</td><td>time in milliseconds since 1970, 8; bytes handed over up to it,
  *     8</td></tr>
  * <tr><td>{@code erasure/} and an instance, 8</td><td>the batch of an erasure that is not purged yet; empty if the
  *     store skipped to a peer's snapshot at that instance</td></tr>
  * <tr><td>(of the family {@code log}) instance, 8</td><td>how many runs, 4; each: session 12, first number 8, count 4,
- *     first index 4, bytes 4, offset in the batch 4, or -1 and the bytes; then the batch</td></tr>
+ *     first index 4, bytes 4, offset in the batch 4, or -1 and the bytes; then the batch. An empty record stands
+ *     for a hole that the log ends with, or once ended with</td></tr>
  * <tr><td>(of the family {@code snapshots}) instance, 8</td><td>log 8, state</td></tr>
  * </table>
  */

@@ -80,6 +80,7 @@ public final class CopyCheck {
             }
         }
         var unused = RetentionFiles.checked(directory);
+        engine.requireWhole(engineIn(directory), identityIn(directory));
         try (LogTable table = open(directory, engine)) {
             LogTable.Loaded loaded = table.load();
             String fault = loaded.fault();

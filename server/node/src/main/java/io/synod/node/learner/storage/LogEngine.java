@@ -31,6 +31,11 @@ public interface LogEngine {
         public List<LogFile> files(Path directory, StoreIdentity identity) throws IOException {
             return LogFile.ofRocks(directory, identity);
         }
+
+        @Override
+        public void requireWhole(Path directory, StoreIdentity identity) throws IOException {
+            RocksLogTable.requireWhole(directory, identity);
+        }
     };
 
     /** Creates an empty table in a directory that does not exist. */
@@ -49,6 +54,13 @@ public interface LogEngine {
     default List<LogFile> files(Path directory, StoreIdentity identity) throws IOException {
         return List.of();
     }
+
+    /**
+     * Finds the damage that an opening and a load put up with, in a table that nobody uses.
+     *
+     * @throws IOException if a file is missing or cut short, or a snapshot cannot be read
+     */
+    default void requireWhole(Path directory, StoreIdentity identity) throws IOException {}
 
     /** Returns the free bytes on the disk of a directory, which need not exist yet. */
     default long freeBytes(Path directory) throws IOException {

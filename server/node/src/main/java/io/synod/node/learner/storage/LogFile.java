@@ -1,7 +1,9 @@
 package io.synod.node.learner.storage;
 
-import io.synod.node.learner.record.LogRecords;
-import io.synod.storage.RocksEngine;
+import static io.synod.node.learner.storage.RocksLogTable.LOG;
+
+import io.synod.storage.ListedFile;
+import io.synod.storage.MendableEngine;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,12 +16,10 @@ public record LogFile(Path path, long first, long last) {
 
     /** Implements {@link LogEngine#files} for RocksDB, from its own list of files. */
     static List<LogFile> ofRocks(Path directory, StoreIdentity identity) throws IOException {
-        try (RocksEngine engine =
-                RocksEngine.openToRead(directory, identity, "log".getBytes(StandardCharsets.US_ASCII))) {
-            return engine.db().getColumnFamilyMetaData(engine.family(1)).levels().stream()
-                    .flatMap(level -> level.files().stream())
-                    .map(file -> new LogFile(directory.resolve(file.fileName().replace("/", "")),
-                            LogRecords.number(file.smallestKey()), LogRecords.number(file.largestKey())))
+        try (MendableEngine engine =
+                MendableEngine.openToRead(directory, identity, "log".getBytes(StandardCharsets.US_ASCII))) {
+            return engine.use("cannot list its files", open -> ListedFile.of(open, LOG)).stream()
+                    .map(file -> new LogFile(file.path(), file.first(), file.last()))
                     .sorted(Comparator.comparingLong(LogFile::first)).toList();
         }
     }

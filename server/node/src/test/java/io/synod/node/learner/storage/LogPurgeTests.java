@@ -361,14 +361,16 @@ class LogPurgeTests {
     }
 
     @Test
-    void aDamagedFileFailsTheRewriteAndNotTheCommits() throws Exception {
+    void aRewriteMendsADamagedFile() throws Exception {
         appendFour(LITTLE, _ -> false);
         appendFour(MUCH, at -> at == 8);
         Path file = sortedFiles(MUCH).getFirst();
         StoreRig.flipBit(file, MUCH + MUCH / 2);
 
-        assertThatThrownBy(() -> table.rewrite(erased(8))).isInstanceOf(IOException.class)
-                .hasMessageContaining(file.toString());
+        table.rewrite(erased(8));
+        table.purge();
+        assertThat(holding(store, SECRET)).isEmpty();
+        assertThat(table.check(8).unreadable()).hasToString("6");
         appendFour(LITTLE, _ -> false);
         appendFour(MUCH, _ -> false);
     }

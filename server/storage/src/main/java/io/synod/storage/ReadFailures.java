@@ -1,0 +1,52 @@
+package io.synod.storage;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/** Tells failed reads of sorted files from RocksDB's other failures, such as a failed sync or too many open files. */
+public final class ReadFailures {
+
+    /** RocksDB says which call failed, also on Windows. The system's own words depend on the locale. */
+    private static final Pattern OF_THE_DISK = Pattern.compile("[Ww]hile pread|ReadFile failed");
+    /** RocksDB 7.9 looks for a missing file under LevelDB's suffix too, and reports that name. */
+    private static final Pattern FILE = Pattern.compile("(\\d+)\\.(?:sst|ldb)");
+    private static final String ABSENT = "No such file or directory";
+
+    private ReadFailures() {}
+
+    /** Returns whether a failure, or its cause, says that a sorted file is missing, has wrong bytes or gives none. */
+    public static boolean suggestsDamage(@Nullable Throwable failure) {
+        if (!(failure instanceof RocksDBException rocks)) {
+            return failure != null && suggestsDamage(failure.getCause());
+        }
+        String message = String.valueOf(rocks.getMessage());
+        Status status = rocks.getStatus();
+        return status != null && switch (status.getCode()) {
+            // A damaged footer may name a format or a checksum that does not exist.
+            case Corruption, NotSupported -> true;
+            case IOError -> mayPass(message) || message.contains(ABSENT) && FILE.matcher(message).find();
+            default -> false;
+        };
+    }
+
+    /** Returns whether the disk failed to give bytes that it may give at another try. */
+    static boolean mayPass(String message) {
+        return OF_THE_DISK.matcher(message).find();
+    }
+
+    /** Returns the names of the sorted files in a message. */
+    static List<String> filesIn(String message) {
+        return FILE.matcher(message).results().map(name -> name.group(1) + ".sst").toList();
+    }
+
+    /** Returns the message of a failure that suggests damage, and throws any other failure. */
+    public static String damageIn(RocksDBException failure) throws RocksDBException {
+        if (!suggestsDamage(failure)) {
+            throw failure;
+        }
+        return String.valueOf(failure.getMessage());
+    }
+}
