@@ -20,7 +20,6 @@ public record FileCheck(long first, long last, long bytes, InstanceRanges readab
 
     /** An error of the disk counts as damage only if it lasts through this many reads, with a pause before each. */
     private static final int RETRIES = 2;
-    private static final long PAUSE_MILLIS = 1_000;
 
     /** Checks the files that have an instance, or else the records between the files around it. */
     public static FileCheck around(RocksEngine engine, int family, long instance, InstanceRanges wanted)
@@ -86,7 +85,7 @@ public record FileCheck(long first, long last, long bytes, InstanceRanges readab
                             scan.readable(), scan.failed(), damage.isEmpty() ? scan.error() : damage);
                 }
             }
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(ReadFailures.PAUSE_MILLIS);
         }
     }
 }

@@ -7,7 +7,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * Stops an engine without paranoid checks whose flushes keep failing. Such an engine tries again each second, and
+ * Stops an engine without paranoid checks whose flush has failed. Such an engine only counts the failure, and
  * whoever waits for the flush would wait for ever.
  */
 final class FlushWatch implements AutoCloseable {
@@ -18,7 +18,6 @@ final class FlushWatch implements AutoCloseable {
 
     private final RocksEngine engine;
     private final PeriodicTask looks = new PeriodicTask("paxos-flush-watch");
-    private long errors;
     private long oldestLog;
     private int failingLooks;
     private volatile boolean hasStopped;
@@ -33,14 +32,13 @@ final class FlushWatch implements AutoCloseable {
 
     private void look() {
         RocksDB db = engine.db();
-        long errorsBefore = errors;
         long oldestLogBefore = oldestLog;
         try {
-            errors = db.getLongProperty("rocksdb.background-errors");
+            long errors = db.getLongProperty("rocksdb.background-errors");
             oldestLog = db.getLongProperty("rocksdb.min-log-number-to-keep");
             if (oldestLog != oldestLogBefore || db.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") == 0) {
                 failingLooks = 0;
-            } else if (errors > errorsBefore && ++failingLooks == FAILING_LOOKS_MAX) {
+            } else if (errors > 0 && ++failingLooks == FAILING_LOOKS_MAX) {
                 hasStopped = true;
                 db.cancelAllBackgroundWork(false);
             }

@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,9 @@ import org.rocksdb.Status;
 
 /** Tells failed reads of sorted files from RocksDB's other failures, such as a failed sync or too many open files. */
 public final class ReadFailures {
+
+    /** A disk gets this long to recover before a failed read is tried again. */
+    static final long PAUSE_MILLIS = 1_000;
 
     /** RocksDB says which call failed, also on Windows. The system's own words depend on the locale. */
     private static final Pattern OF_THE_DISK = Pattern.compile("[Ww]hile pread|ReadFile failed");
@@ -35,6 +39,16 @@ public final class ReadFailures {
     /** Returns whether the disk failed to give bytes that it may give at another try. */
     static boolean mayPass(String message) {
         return OF_THE_DISK.matcher(message).find();
+    }
+
+    /** Waits before a failed read is tried again, if its error may pass. */
+    public static void letPass(String message) throws IOException {
+        try {
+            Thread.sleep(mayPass(message) ? PAUSE_MILLIS : 0);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting to read again: " + message, e);
+        }
     }
 
     /** Returns the names of the sorted files in a message. */

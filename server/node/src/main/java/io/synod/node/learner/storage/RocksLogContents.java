@@ -127,12 +127,14 @@ final class RocksLogContents implements AutoCloseable {
         return length >= 0 || length == UNREADABLE && instance <= failuresEnd;
     }
 
-    private NavigableMap<Long, Integer> snapshots() throws RocksDBException {
+    private NavigableMap<Long, Integer> snapshots() throws RocksDBException, IOException {
         NavigableMap<Long, Integer> bytes = new TreeMap<>();
         try {
             readSnapshots(bytes);
         } catch (RocksDBException e) {
-            logger.warn("A file of snapshots cannot be read: {}", ReadFailures.damageIn(e));
+            String damage = ReadFailures.damageIn(e);
+            logger.warn("A file of snapshots cannot be read: {}", damage);
+            ReadFailures.letPass(damage);
             // Each snapshot that the log can be replayed from has a mark.
             for (long instance : marks.keySet()) {
                 int length = length(SNAPSHOTS, instance);

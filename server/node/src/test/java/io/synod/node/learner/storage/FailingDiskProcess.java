@@ -49,8 +49,7 @@ final class FailingDiskProcess {
 
         Files.writeString(FAULT, sector);
         assertThatThrownBy(() -> rig.table.read(5)).hasMessageContaining("pread");
-        var passed = CompletableFuture.supplyAsync(FAULT.toFile()::delete,
-                CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS));
+        var passed = passSoon();
         rig.table.mend(ALL);
         assertThat(passed.get()).isTrue();
         rig.requireRecords(1, 20);
@@ -68,6 +67,18 @@ final class FailingDiskProcess {
         Files.delete(FAULT);
         rig.append(1);
         assertThat(rig.scrub(1)).hasToString("5-6");
+
+        rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(21), TableRig.MARK));
+        rig.restart();
+        Files.writeString(FAULT, "read " + rig.fileWith("<snapshot 21>").getFileName() + " 0 511");
+        passed = passSoon();
+        assertThat(rig.table.load().snapshots()).containsOnlyKeys(21L);
+        assertThat(passed.get()).isTrue();
+    }
+
+    private static CompletableFuture<Boolean> passSoon() {
+        return CompletableFuture.supplyAsync(FAULT.toFile()::delete,
+                CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS));
     }
 
     private static void failSyncOfCommit(TableRig rig) throws IOException {
