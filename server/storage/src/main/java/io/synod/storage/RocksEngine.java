@@ -156,7 +156,8 @@ public final class RocksEngine implements AutoCloseable {
                 .setMaxWriteBufferNumber(sizes.memtablesMax());
         if (checks == Checks.LENIENT) {
             // Commits must not wait for a compaction that cannot succeed.
-            familyOptions.setLevel0SlowdownWritesTrigger(Integer.MAX_VALUE).setLevel0StopWritesTrigger(Integer.MAX_VALUE)
+            familyOptions.setLevel0SlowdownWritesTrigger(Integer.MAX_VALUE)
+                    .setLevel0StopWritesTrigger(Integer.MAX_VALUE)
                     .setSoftPendingCompactionBytesLimit(0).setHardPendingCompactionBytesLimit(0);
             options.setMaxLogFileSize(INFO_LOG_BYTES_MAX);
         }

@@ -96,7 +96,8 @@ final class RocksLogContents implements AutoCloseable {
             return iterator.isValid() ? Math.max(LogRecords.number(iterator.key()), first - 1) : first - 1;
         } catch (RocksDBException e) {
             String damage = ReadFailures.damageIn(e);
-            long last = lastDespiteDamage(Math.max(Math.max(first - 1, durable), marks.isEmpty() ? 0 : marks.lastKey()));
+            long marked = marks.isEmpty() ? 0 : marks.lastKey();
+            long last = lastDespiteDamage(Math.max(Math.max(first - 1, durable), marked));
             logger.warn("The log is known to reach instance {}, and one of its files cannot be read: {}", last, damage);
             return last;
         }

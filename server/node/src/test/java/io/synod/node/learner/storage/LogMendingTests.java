@@ -107,7 +107,8 @@ class LogMendingTests {
             rig.restart();
             assertThat(List.of(rig.loaded.first(), rig.last)).containsExactly(1L, 30L);
             assertThat(rig.scrub(1).ranges()).containsExactly(lost);
-            assertThatThrownBy(() -> rig.table.requireReadable(lost.last(), lost.last())).hasMessageContaining("missing");
+            assertThatThrownBy(() -> rig.table.requireReadable(lost.last(), lost.last()))
+                    .hasMessageContaining("missing");
             rig.table.fill(rig.instances(lost.first(), lost.last()));
             rig.requireRecords(1, 30);
         }

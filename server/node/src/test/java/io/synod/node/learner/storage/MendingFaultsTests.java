@@ -35,8 +35,8 @@ class MendingFaultsTests {
         try (InputStream source = MendingFaultsTests.class.getResourceAsStream("disk-faults.c")) {
             Files.copy(Objects.requireNonNull(source), directory.resolve("faults.c"));
         }
-        assertThat(run(new ProcessBuilder(COMPILER.toString(), "-shared", "-fPIC", "-o", "faults.so", "faults.c", "-ldl")
-                .directory(directory.toFile()))).isZero();
+        var cc = new ProcessBuilder(COMPILER.toString(), "-shared", "-fPIC", "-o", "faults.so", "faults.c", "-ldl");
+        assertThat(run(cc.directory(directory.toFile()))).isZero();
     }
 
     private int run(ProcessBuilder command) throws Exception {
@@ -52,8 +52,8 @@ class MendingFaultsTests {
 
     private int run(Path store, String scenario) throws Exception {
         ProcessBuilder command = new ProcessBuilder(System.getProperty("java.home") + "/bin/java",
-                "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory, "-cp", System.getProperty("java.class.path"),
-                FailingDiskProcess.class.getName(), store.toString(), scenario);
+                "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory, "-cp",
+                System.getProperty("java.class.path"), FailingDiskProcess.class.getName(), store.toString(), scenario);
         command.environment().put("LD_PRELOAD", directory.resolve("faults.so").toString());
         command.environment().put("DISK_FAULT", store + ".fault");
         return run(command);

@@ -161,9 +161,9 @@ class OtherFilesMendingTests {
         } else {
             TableRig.flip(file, 30, 0);
         }
+        String named = kind.equals("last edit") ? "No such file" : String.valueOf(file.getFileName());
         for (int start = 0; start < 2; start++) {
-            assertThatThrownBy(rig::restart).isInstanceOf(IOException.class)
-                    .hasMessageContaining(kind.equals("last edit") ? "No such file" : String.valueOf(file.getFileName()));
+            assertThatThrownBy(rig::restart).isInstanceOf(IOException.class).hasMessageContaining(named);
         }
     }
 }

@@ -32,7 +32,7 @@ final class TableRig implements AutoCloseable {
     RocksLogTable table;
     LogTable.Loaded loaded;
     volatile InstanceRanges dropped = InstanceRanges.NONE;
-    volatile long last;
+    long last;
     /** The records that are made from now on have this word and this size. */
     String word = "value";
     int bytes = BLOCK;
