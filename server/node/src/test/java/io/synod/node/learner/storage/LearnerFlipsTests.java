@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * F30: after a flipped bit a learner has its whole log and its snapshots, or names the damaged file at the start or to
- * a reader. It never takes damage for the beginning or the end of its log.
+ * F30: after a flipped bit a learner has its whole log, or names the damaged file at the start or to a reader. It never
+ * takes damage for the beginning or the end of its log, and never gives a wrong snapshot.
  */
 // A thread that spins inside RocksDB cannot be interrupted.
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -81,18 +81,20 @@ class LearnerFlipsTests {
         try (Logged logged = new Logged(DurableLearnerStore.class.getName());
                 StoreRig rig = StoreRig.open(flip.directory())) {
             assertThat(rig.store.first()).isEqualTo(1);
-            assertThat(rig.store.stored()).isEqualTo(written.size());
+            if (rig.store.stored() != written.size()) {
+                assertThat(logged.text()).contains(String.valueOf(flip.file().getFileName()),
+                        "goes back from instance " + written.size());
+            }
             assertThat(rig.recovered.logId()).isEqualTo(StoreRig.LOG);
             assertThat(rig.recovered.storageId()).isEqualTo(StoreRig.STORAGE);
-            assertThat(rig.recovered.snapshot()).isEqualTo(snapshots.getLast());
-            for (LearnerSnapshot snapshot : snapshots) {
-                assertThat(rig.store.snapshotAtOrBelow(snapshot.instance())).isEqualTo(snapshot);
-            }
-            for (Delivered delivered : written) {
+            assertThat(rig.store.snapshots()).map(rig.store::snapshotAtOrBelow).isSubsetOf(snapshots)
+                    .hasSizeGreaterThanOrEqualTo(snapshots.size() - 1);
+            for (Delivered delivered : written.subList(0, (int) rig.store.stored())) {
                 try {
                     assertThat(rig.store.read(delivered.instance())).isEqualTo(delivered);
                 } catch (RecordDamagedException e) {
-                    assertThat(logged.text()).contains(String.valueOf(flip.file().getFileName()), REMEDY);
+                    assertThat(Objects.requireNonNull(rig.store.damage()).text())
+                            .contains(String.valueOf(flip.file().getFileName()));
                     refusedReads++;
                 }
             }

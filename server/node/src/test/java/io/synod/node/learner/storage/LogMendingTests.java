@@ -216,7 +216,7 @@ class LogMendingTests {
         rig.restart();
         assertThat(rig.last).isEqualTo(far);
 
-        rig.commit(new LogChange.Prepended(1, 1, TableRig.MARK));
+        rig.commit(new LogChange.Prepended(1, far + 1, TableRig.MARK));
         rig.table.fill(rig.instances(20, 30));
         rig.restart();
         assertThat(rig.scrub(1)).hasToString("1-19,31-" + far);
@@ -234,7 +234,7 @@ class LogMendingTests {
         assertThat(rig.scrub(1)).hasToString("11-15");
 
         rig.skipTo(40);
-        rig.commit(new LogChange.Prepended(1, 1, TableRig.MARK), new LogChange.Truncated(0));
+        rig.commit(new LogChange.Prepended(1, 41, TableRig.MARK), new LogChange.Truncated(0));
         rig.restart();
         assertThat(List.of(rig.loaded.first(), rig.last)).containsExactly(1L, 0L);
         assertThat(rig.loaded.snapshots()).isEmpty();
