@@ -6,6 +6,7 @@ import io.synod.internal.read.ConsumerMachine;
 import io.synod.internal.read.ConsumerMachine.Step;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.ConsumerPace;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -18,7 +19,8 @@ final class ConsumerMoves<T> {
     private final Log<T> log;
     private final String name;
     private final ClaimKeeper keeper;
-    private final long epoch;
+    private volatile long epoch;
+    private boolean hasDroppedEpoch;
     private volatile @Nullable Position stored;
 
     /** The log of the newest position. It has the earlier positions too, since the reader has come from those. */
@@ -69,6 +71,9 @@ final class ConsumerMoves<T> {
     Step<LogPosition> attempt(Step.Move<LogPosition> move, Append<? extends T> result) {
         LockSupport.parkNanos(move.pauseNanos());
         Position to = move.to().isNowhere() ? null : new Position(logName, move.to().instance(), move.to().index());
+        if (epoch != 0 && result.moves.size() == StreamLimits.MOVES_MAX - 1) {
+            dropEpoch();
+        }
         try {
             log.append(result.moving(name, stored, to, epoch)).join();
             stored = to;
@@ -84,6 +89,20 @@ final class ConsumerMoves<T> {
             stored = move.to().equals(machine.stored()) ? to : stored;
             return next;
         }
+    }
+
+    /** An epoch takes the room of a move, and clients of protocol level 4 read no append with more (rule W10). */
+    private void dropEpoch() {
+        if (!keeper.dropEpoch()) {
+            throw onFenced(stored);
+        }
+        epoch = 0;
+        hasDroppedEpoch = true;
+    }
+
+    /** Returns whether the consumer was released for a result, so that the next value needs a new claim. */
+    boolean hasDroppedEpoch() {
+        return hasDroppedEpoch;
     }
 
     private Step<LogPosition> failed(SynodException failure) {

@@ -29,7 +29,7 @@ final class ConsumerRun<T> {
         this.handler = handler;
     }
 
-    /** Returns why the claim is lost; null if the run was asked to stop. */
+    /** Returns why the claim is lost; null if the run was asked to stop, or needs a new claim. */
     @Nullable
     ConflictException toTheEnd() throws InterruptedException {
         try {
@@ -83,7 +83,7 @@ final class ConsumerRun<T> {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        if (claim.keeper.isStopping()) {
+        if (claim.keeper.isStopping() || claim.moves.hasDroppedEpoch()) {
             return machine.finish(System.nanoTime());
         }
         StreamEntry<byte[]> next = reader.pollEncoded(Duration.ofNanos(waitNanos));
@@ -93,7 +93,7 @@ final class ConsumerRun<T> {
 
     private Step<LogPosition> askReached() {
         result = null;
-        Position reached = reader.position();
+        Position reached = claim.moves.hasDroppedEpoch() ? null : reader.position();
         return machine.onReached(reached == null ? null : claim.moves.admit(reached), System.nanoTime());
     }
 

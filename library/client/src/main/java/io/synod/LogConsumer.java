@@ -143,6 +143,9 @@ public final class LogConsumer<T> implements AutoCloseable {
      * {@code step} returns the result as an append, and the consumer moves past the value as part of that append. If a
      * condition of the returned append fails, {@code step} is called again with the same value.
      *
+     * <p>A result may move 15 other consumers. With so many it is slower, since the consumer is released for the append
+     * and then claimed again.
+     *
      * @param step returns the append for a value, or null if there is nothing to append
      */
     public void process(Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> step) {

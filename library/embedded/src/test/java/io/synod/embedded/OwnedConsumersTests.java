@@ -375,6 +375,48 @@ class OwnedConsumersTests {
         assertThat(claim.isHeld()).isFalse();
     }
 
+    private Append<String> withFifteenMoves(StreamEntry<String> entry) {
+        Append<String> result = Append.of(entry.value()).to(name + "-results");
+        for (int i = 0; i < 15; i++) {
+            result = result.moving(name + entry.value() + i, null, entry.position());
+        }
+        return result;
+    }
+
+    @Test
+    void resultsWithFifteenMovesAreWrittenOnceAndTheNextValueHasAnOwnerAgain() {
+        Position a = append("a");
+        append("b");
+        Synod synod = connect(Way.EMBEDDED);
+        LogConsumer<String> consumer = consumer(synod);
+        List<Long> epochs = new ArrayList<>();
+        consumer.process(entry -> {
+            epochs.add(consumer.epoch());
+            if (entry.value().equals("b")) {
+                consumer.close();
+            }
+            return epochs.size() == 1 ? withFifteenMoves(entry).ifUnchanged(name, a) : withFifteenMoves(entry);
+        });
+
+        assertThat(synod.log(Codec.TEXT).stream(name + "-results").read().values()).containsExactly("a", "b");
+        assertThat(epochs).hasSize(3);
+        assertThat(epochs.getLast()).isGreaterThan(epochs.getFirst());
+    }
+
+    @Test
+    void aResultWithFifteenMovesIsNotWrittenAfterAReset() {
+        Position a = append("a");
+        Synod synod = connect(Way.EMBEDDED);
+        LogConsumer<String> consumer = consumer(synod);
+        consumer.reset(a);
+        assertThatThrownBy(() -> consumer.process(entry -> {
+            consumer.reset(a);
+            return withFifteenMoves(entry);
+        })).isInstanceOf(ConflictException.class).hasMessageContaining("after a reset");
+
+        assertThat(synod.log(Codec.TEXT).stream(name + "-results").read().values()).isEmpty();
+    }
+
     @Test
     void aLimitedTokenClaimsOnlyWhatItMayWrite() {
         assertThatThrownBy(connect(Way.URL).log(Codec.TEXT).consumer("bank")::claim)

@@ -209,6 +209,16 @@ public final class ClaimKeeper implements AutoCloseable {
         }
     }
 
+    /** Releases the consumer, and goes on without an epoch. Returns false if the epoch may have ended before. */
+    public boolean dropEpoch() {
+        ConsumerAction release;
+        synchronized (this) {
+            release = machine.dropEpoch();
+        }
+        ConsumerView after = release != null && send(release) == null ? released : null;
+        return after != null && after.epoch() == ask(ClaimMachine::epoch);
+    }
+
     /** Ends all waiting. The lease lasts until {@link #close}. */
     public void stop() {
         change(() -> isStopping = true);

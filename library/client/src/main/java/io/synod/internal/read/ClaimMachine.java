@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * CLAIMING -> OWNING or WITHOUT_EPOCH -> LOST, and from each of these -> RELEASED
+ * OWNING -> WITHOUT_EPOCH
  * </pre>
  */
 @Deterministic
@@ -274,6 +275,15 @@ public final class ClaimMachine {
         boolean isNeeded = phase != Phase.RELEASED && (mayOwn || isCalling);
         phase = Phase.RELEASED;
         return isNeeded ? new ConsumerAction.Release(owner, fault(nowNanos), messageOf(fault(nowNanos))) : null;
+    }
+
+    /** Returns the release after which the handler runs without an epoch (rule W10); null unless this is an owner. */
+    public ConsumerAction.@Nullable Release dropEpoch() {
+        if (phase != Phase.OWNING) {
+            return null;
+        }
+        phase = Phase.WITHOUT_EPOCH;
+        return new ConsumerAction.Release(owner, null, "");
     }
 
     /** Returns whether a later answer shows a reset or a deletion, as opposed to a takeover or a skip (rule W5). */
