@@ -418,6 +418,22 @@ class OwnedConsumersTests {
     }
 
     @Test
+    void aSingleNodeWaitsForNoOwnerOfAFormerRunButForThoseOfItsOwn(@TempDir Path own) {
+        CompletableFuture<Boolean> returns = new CompletableFuture<>();
+        open.add(() -> returns.complete(true));
+        // A handler that outlasts the closing leaves its lease behind, as a killed process does.
+        try (Synod former = EmbeddedSynod.open(own)) {
+            former.log(Codec.TEXT).append(Append.of("a").to(name)).join();
+            new Instance(consumer(former).lease(Duration.ofHours(1)), returns::join).awaitValues(SOON, "a");
+        }
+        Synod next = kept(EmbeddedSynod.open(own));
+        new Instance(consumer(next)).awaitValues(SOON, "a");
+
+        Instance standby = new Instance(consumer(next));
+        await().during(SECOND).until(() -> standby.consumer.epoch() == 0);
+    }
+
+    @Test
     void aLimitedTokenClaimsOnlyWhatItMayWrite() {
         assertThatThrownBy(connect(Way.URL).log(Codec.TEXT).consumer("bank")::claim)
                 .isInstanceOf(DeniedException.class);

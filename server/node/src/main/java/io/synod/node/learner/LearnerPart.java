@@ -13,6 +13,7 @@ import io.synod.learner.state.LogState;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.CheckpointCalls;
+import io.synod.node.learner.call.ClaimNumbers;
 import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ErasureCalls;
@@ -153,7 +154,8 @@ public final class LearnerPart implements RolePart {
         this.retentionFetcher = onDisk == null ? null : new RetentionFetcher(onDisk, log, peers, isUpgraded, isAdded);
         this.retentionCalls = new RetentionCalls(onDisk, loop, log, scheduler, isUpgraded, isAdded,
                 () -> host.memberships().get().newest().layout().learners() > 1);
-        this.consumers = new Consumers(role, loop, log, index, kept, scheduler);
+        this.consumers = new Consumers(role, loop, log, index, kept,
+                new ClaimNumbers(platform.random(), host.isAlone()), scheduler);
         log.fenceBy(consumers::requireEpoch);
         this.consumerCalls = new ConsumerCalls(consumers,
                 new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);

@@ -32,7 +32,7 @@ public final class ConsumerCalls {
 
     /** Runs {@link OwnerCalls#claim}. */
     public ConsumerOwnership claim(String consumer, String owner, int leaseMillis) throws InterruptedException {
-        return run(consumer, OwnerCalls.claim(owner, leaseMillis, appends.draw()));
+        return run(consumer, OwnerCalls.claim(owner, leaseMillis, consumers.drawClaimNumber()));
     }
 
     /** Returns a consumer after all that was acknowledged before this call, at any protocol level. */

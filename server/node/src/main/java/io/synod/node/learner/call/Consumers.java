@@ -38,16 +38,22 @@ public final class Consumers {
     private final DeliveredLog log;
     private final StreamIndex index;
     private final Supplier<Retention> retention;
+    private final ClaimNumbers claimNumbers;
     private final Scheduler scheduler;
 
     public Consumers(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, Supplier<Retention> retention,
-            Scheduler scheduler) {
+            ClaimNumbers claimNumbers, Scheduler scheduler) {
+        this.claimNumbers = claimNumbers;
         this.scheduler = scheduler;
         this.learner = learner;
         this.loop = loop;
         this.log = log;
         this.index = index;
         this.retention = retention;
+    }
+
+    long drawClaimNumber() {
+        return claimNumbers.draw();
     }
 
     /** Asks the log's state on the loop. */
@@ -61,8 +67,9 @@ public final class Consumers {
     }
 
     private ConsumerCall.Seen seen(ConsumerState state, long nowNanos) {
-        return new ConsumerCall.Seen(state, learner.leases().isLeased(state, nowNanos),
-                learner.leases().awaitsReset(state, nowNanos), learner.logState().consumerCount());
+        boolean isLeased = learner.leases().isLeased(state, nowNanos) && !claimNumbers.hasEnded(state.owner());
+        return new ConsumerCall.Seen(state, isLeased, learner.leases().awaitsReset(state, nowNanos),
+                learner.logState().consumerCount());
     }
 
     /**

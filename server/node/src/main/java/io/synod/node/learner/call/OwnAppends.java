@@ -47,7 +47,7 @@ public final class OwnAppends {
         this.scheduler = scheduler;
     }
 
-    long draw() {
+    private long draw() {
         return random.nextLong();
     }
 
