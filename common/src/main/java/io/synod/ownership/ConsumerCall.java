@@ -19,7 +19,7 @@ public interface ConsumerCall {
      * What a learner knows about the consumer. It has all that was delivered anywhere before the call came.
      *
      * @param isLeased whether the consumer has an owner whose lease may still last
-     * @param awaitsReset whether a move backwards has just ended an epoch, and its next attempt has not come yet
+     * @param awaitsReset whether a failed move has just ended an epoch, and its next attempt has not come yet
      * @param consumerCount how many consumers the log has
      */
     record Seen(ConsumerState state, boolean isLeased, boolean awaitsReset, int consumerCount) {

@@ -2,15 +2,46 @@ package io.synod.ownership;
 
 import io.synod.learner.session.ConsumerState;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerCommand;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.role.Deterministic;
+import java.util.concurrent.TimeUnit;
 
-/** The calls that change a consumer whoever owns it (rules W5 and W6). */
+/** The calls that change a consumer whoever owns it (rules W5, W6 and W9). */
 @Deterministic
 public final class OperatorCalls {
 
+    /** An owner that handles values stores its position each second, so a sound one moves within this time. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private OperatorCalls() {}
+
+    /**
+     * Returns for how long the owner must stay at its position before it yields to a move forwards without an epoch;
+     * {@link Long#MAX_VALUE} if it does not yield (rule W9). An idle reader without epochs moves to the start of an
+     * instance, and an idle owner must not yield to that.
+     */
+    public static long graceNanos(AtomicAppend.Move move, ConsumerState state) {
+        if (state.fence() == 0 || !state.position().equals(move.from())) {
+            return Long.MAX_VALUE;
+        }
+        ConsumerFault fault = state.fault();
+        if (fault != null && !fault.position().isBefore(move.from()) && fault.position().isBefore(move.to())) {
+            return 0;
+        }
+        return move.to().index() > 0 ? GRACE_NANOS : Long.MAX_VALUE;
+    }
+
+    /**
+     * Ends the epoch of an owner that yields to a move, and takes the fence off. The position and the generation stay,
+     * so nothing is lost if the move's next attempt never comes.
+     */
+    public static ConsumerCall makeWay(AtomicAppend.Move move, long waitedNanos) {
+        return (seen, hasWritten) -> hasWritten || waitedNanos < graceNanos(move, seen.state())
+                ? new ConsumerCall.Done()
+                : seen.command(new ConsumerCommand.Skip(seen.state().skipped()), seen.moveTo(move.from(), 0));
+    }
 
     /** Creates or moves a consumer, or deletes it for {@link LogPosition#NOWHERE}. */
     public static ConsumerCall reset(LogPosition position) {

@@ -337,6 +337,41 @@ class OwnershipRulesTests {
     }
 
     @Test
+    void w9AStuckOwnerYieldsAtOnceToAMovePastItsValueAndKeepsItsGeneration() {
+        long epoch = log.claim("a");
+        log.move(at(1), epoch);
+        log.succeed(OwnerCalls.renew(epoch, faultAt(2)));
+        long generation = log.seen().generation();
+        log.succeed(OperatorCalls.makeWay(new Move("c", at(1), at(2)), 0));
+        assertThat(log.seen().isOwnedAt(epoch)).isTrue();
+
+        log.succeed(OperatorCalls.makeWay(new Move("c", at(1), at(3)), 0));
+        assertThat(log.move(at(2), epoch)).isFalse();
+        assertThat(log.seen().generation()).isEqualTo(generation);
+        assertThat(log.seen().position()).isEqualTo(at(1));
+        log.succeed(OwnerCalls.release("a", epoch, null));
+        log.pass(0);
+        assertThat(log.run(log.claimBy("b"))).isEqualTo(Refusal.OWNED);
+        assertThat(log.move(at(3), 0)).isTrue();
+        log.claim("b");
+    }
+
+    @Test
+    void w9AnOwnerThatIsIdleOrMovesInTimeDoesNotYield() {
+        long epoch = log.claim("a");
+        long graceNanos = TimeUnit.SECONDS.toNanos(3);
+        Move pastAValue = new Move("c", NOWHERE, new LogPosition(2, 1));
+        log.succeed(OperatorCalls.makeWay(new Move("c", NOWHERE, at(3)), graceNanos));
+        log.succeed(OperatorCalls.makeWay(pastAValue, graceNanos - 1));
+        AtomicAppend late = log.submitted(OperatorCalls.makeWay(pastAValue, graceNanos), false);
+        log.move(at(2), epoch);
+        log.decide(late);
+        log.succeed(OperatorCalls.makeWay(pastAValue, graceNanos));
+
+        assertThat(log.seen().isOwnedAt(epoch)).isTrue();
+    }
+
+    @Test
     void parkingIsBoundedForAConsumerAndForTheLog() {
         for (int full = 0; full < StreamLimits.PARKED_MAX / StreamLimits.PARKED_A_CONSUMER_MAX; full++) {
             log.consumer = "c" + full;

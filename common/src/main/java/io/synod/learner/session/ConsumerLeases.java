@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A round reads the clock before it reads the socket, and the process may pause in between. So a renewal gets the
  * time of the round after the one that has found it.
  *
- * <p>A client whose move backwards has ended an epoch keeps claims off as an owner does, but only briefly (rule W5).
+ * <p>A client whose move has ended an epoch keeps claims off as an owner does, but only briefly (rule W5).
  */
 public final class ConsumerLeases {
 
@@ -36,7 +36,7 @@ public final class ConsumerLeases {
     /** The owners that the last search has found; null once they have a time. */
     private @Nullable Map<String, ConsumerState.Owner> found;
 
-    /** Notices the renewals and the failed moves backwards that were delivered since the last search. */
+    /** Notices the renewals and the failed moves that were delivered since the last search. */
     @SuppressWarnings("ReferenceEquality") // a snapshot replaces the table
     public void onRound(@Nullable StreamTable streams, long nowNanos) {
         if (found != null && nowNanos != searchedNanos) {
@@ -66,7 +66,7 @@ public final class ConsumerLeases {
         resets = timed;
     }
 
-    /** Returns whether claims still wait for the next attempt of a move backwards. */
+    /** Returns whether claims still wait for the next attempt of a move that has ended the epoch. */
     public boolean awaitsReset(ConsumerState consumer, long nowNanos) {
         return searched != null && searched.awaitsReset(consumer.name())
                 && nowNanos - resets.getOrDefault(new Reset(consumer.name(), consumer.epoch()), nowNanos) < RESET_NANOS;

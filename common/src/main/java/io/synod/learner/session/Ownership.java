@@ -28,7 +28,10 @@ final class Ownership {
     ConsumerState.@Nullable Owner owner;
     ConsumerState.@Nullable Failure failure;
 
-    /** Whether a failed move backwards has ended the last epoch. That only delays claims, so no snapshot has it. */
+    /** The last move forwards that has failed for lack of the epoch. Only its question needs it, and no snapshot. */
+    AtomicAppend.@Nullable Move refused;
+
+    /** Whether a failed move has ended the last epoch. That only delays claims, so no snapshot has it. */
     boolean awaitsReset;
 
     Ownership(LogPosition position) {

@@ -46,7 +46,13 @@ public final class OwnershipTable {
         return changes;
     }
 
-    /** Returns whether a failed move backwards has ended the consumer's last epoch. */
+    /** Returns whether a move forwards is the last that has failed at its consumer for lack of the epoch (rule W9). */
+    public boolean hasRefused(AtomicAppend.Move move) {
+        Ownership entry = entries.get(move.consumer());
+        return entry != null && move.equals(entry.refused);
+    }
+
+    /** Returns whether a failed move has ended the consumer's last epoch. */
     boolean awaitsReset(String consumer) {
         Ownership entry = entries.get(consumer);
         return entry != null && entry.awaitsReset;
@@ -80,6 +86,7 @@ public final class OwnershipTable {
         for (AtomicAppend.Move move : append.moves()) {
             Ownership entry = move.hasEpoch() ? entryOf(move.consumer(), move.from()) : entries.get(move.consumer());
             if (entry != null && (move.hasEpoch() || !move.from().equals(move.to()))) {
+                entry.refused = move.from().equals(move.to()) ? entry.refused : null;
                 entry.position = move.to();
                 entry.fence = move.toEpoch();
                 if (!move.hasEpoch() && command == null) {
@@ -121,6 +128,9 @@ public final class OwnershipTable {
             case ConsumerCommand.Reset() -> reset(entry, true, millis);
             case ConsumerCommand.Skip(LogPosition position) -> {
                 raiseEpoch(entry, millis);
+                // A skip that names no new value makes way for a move forwards (rule W9).
+                entry.awaitsReset = entry.skipped.equals(position);
+                entry.refused = null;
                 entry.skipped = position;
                 entry.report(null, millis);
             }
@@ -138,7 +148,8 @@ public final class OwnershipTable {
 
     /**
      * Ends the epoch of an owner whose consumer a failed append has tried to set back or delete without an epoch (rule
-     * W5). No reader moves backwards, so that was an operator, and its next attempt may succeed.
+     * W5). No reader moves backwards, so that was an operator, and its next attempt may succeed. A move forwards is
+     * only remembered.
      */
     void onFailed(AtomicAppend append, long millis) {
         for (AtomicAppend.Move move : append.moves()) {
@@ -148,6 +159,9 @@ public final class OwnershipTable {
                 raiseEpoch(entry, millis);
                 entry.awaitsReset = true;
                 changes++;
+            } else if (entry != null && entry.fence != 0 && !move.hasEpoch() && move.from().equals(entry.position)
+                    && move.from().isBefore(move.to())) {
+                entry.refused = move;
             }
         }
     }

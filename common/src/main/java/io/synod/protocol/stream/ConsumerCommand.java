@@ -42,7 +42,10 @@ public record ConsumerCommand(String consumer, Change change) {
     /** Raises the epoch, and begins a generation where the append has moved the consumer to. */
     public record Reset() implements Change {}
 
-    /** Raises the epoch, and records the value that the append has moved the consumer past. */
+    /**
+     * Raises the epoch, and records the value that the append has moved the consumer past. If it names the value that
+     * was skipped last, it only ends the epoch (rule W9).
+     */
     public record Skip(LogPosition position) implements Change {}
 
     /** Parks a value if the epoch is the present one. A value that is parked already is no longer due. */

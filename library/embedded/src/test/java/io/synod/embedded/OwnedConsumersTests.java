@@ -345,7 +345,7 @@ class OwnedConsumersTests {
         claim.move(null);
         assertThat(consumer.position()).isNull();
         claim.move(a);
-        Append<String> forwards = Append.<String>empty().moving(name, a, a.next());
+        Append<String> forwards = Append.<String>empty().moving(name, a, new Position(a.log(), a.instance() + 1, 0));
         assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(forwards)::join)
                 .hasCauseInstanceOf(ConflictException.class).hasMessageContaining("has an owner");
 
@@ -433,6 +433,42 @@ class OwnedConsumersTests {
         await().during(SECOND).until(() -> standby.consumer.epoch() == 0);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aMoveForwardsPassesTheValueAtWhichTheOwnerHangsUnreported(Way way) {
+        Position a = append("a");
+        LogConsumer<String> consumer = consumer(connect(Way.EMBEDDED));
+        consumer.reset(a);
+        CompletableFuture<Boolean> returns = new CompletableFuture<>();
+        Instance hung = new Instance(consumer, returns::join);
+        hung.awaitValues(SOON, "a");
+
+        assertThat(connect(way).log(Codec.TEXT).append(Append.<String>empty().moving(name, a, a.next())))
+                .succeedsWithin(SOON);
+        returns.complete(true);
+        hung.awaitFailure(ConflictException.class, "is at " + a.next());
+    }
+
+    @Test
+    void neitherAMereQuestionNorAnAppendThatFailsAnywayEndsAStuckOwnersEpoch() throws Exception {
+        Position a = append("a");
+        ConsumerClaim<String> claim = kept(consumer(connect(Way.EMBEDDED)).claim());
+        claim.failed(claim.follow(null).pollEntry(SOON), new IllegalStateException(), 1);
+        await().until(() -> state().contains("IllegalStateException"));
+        ServiceCalls calls = new ServiceCalls(directory.resolve("reader"), null);
+        open.add(calls::closeClient);
+        AtomicAppend.Move move =
+                new AtomicAppend.Move(name, LogPosition.NOWHERE, new LogPosition(a.instance(), a.index() + 1));
+
+        assertThat(new HttpStreamCalls(calls, new PeerAddress("127.0.0.1", members.httpPort(0)))
+                .check(LogId.parse(a.log()), new AtomicAppend(false, List.of(), List.of(move), List.of())).fences())
+                .containsExactly(claim.epoch());
+        Append<String> doomed = Append.<String>empty().moving(name, null, a.next()).moving(name + "-none", a, null);
+        assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(doomed)::join)
+                .hasCauseInstanceOf(ConflictException.class);
+        claim.move(a);
+    }
+
     @Test
     void aLimitedTokenClaimsOnlyWhatItMayWrite() {
         assertThatThrownBy(connect(Way.URL).log(Codec.TEXT).consumer("bank")::claim)
@@ -445,8 +481,7 @@ class OwnedConsumersTests {
         Instance unowned = new Instance(consumer(byUdp("reader")));
         unowned.awaitValues(SOON, "a");
         assertThat(unowned.consumer.epoch()).isZero();
-        kept(consumer(connect(Way.EMBEDDED)).claim());
-        append("b");
+        kept(consumer(connect(Way.EMBEDDED)).claim()).move(append("b").next());
         unowned.awaitFailure(ConflictException.class, "owned by another process");
     }
 

@@ -35,7 +35,8 @@ class OwnershipTests {
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().owners).containsKeys("stood by", "fenced move", "fenced read", "reset", "deleted",
-                "set back", "skipped", "parked", "unparked", "fenced without an epoch", "passed on after the heal");
+                "set back", "skipped", "parked", "unparked", "fenced without an epoch", "passed on after the heal",
+                "moved on");
     }
 
     static Stream<Arguments> mutants() {

@@ -144,6 +144,9 @@ public final class StreamChecks {
                 var unused = consumerCalls.run(move.consumer(), OwnerCalls.expire());
             }
         }
+        if (conditions.stream().allMatch(finding -> finding.kind() == AppendFindings.Kind.UNCHANGED)) {
+            consumerCalls.makeWay(append.moves());
+        }
         return consumers.ask(state -> new AppendFindings(own, conditions,
                 append.moves().stream().map(move -> found(move, state.consumer(move.consumer()))).toList(),
                 state.consumerCount(),

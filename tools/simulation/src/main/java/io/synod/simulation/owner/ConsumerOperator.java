@@ -52,6 +52,7 @@ final class ConsumerOperator implements Application {
             case 3, 4, 5, 6 ->
                     consumer.operate(host, random, "retried", _ -> OperatorCalls.retry(LogPosition.NOWHERE), () -> {});
             case 7, 8 -> setBack();
+            case 9, 10 -> moveOn();
             default -> consumer.operate(host, random, "skipped", this::skip, () -> {});
         }
     }
@@ -72,6 +73,25 @@ final class ConsumerOperator implements Application {
                         succeeded.run();
                     } else if (outcome instanceof AppendOutcome.Conflicting refused) {
                         refused.conflicts().forEach(consumer.check::notSetBack);
+                    }
+                });
+    }
+
+    /** Moves the consumer past the value at which it is stuck, as a script for version 0.4.0 does. */
+    private void moveOn() {
+        LogPosition from = consumer.check.position();
+        LogPosition value = consumer.check.stuckAt();
+        if (value == null || value.isNowhere() || value.isBefore(from)) {
+            return;
+        }
+        AtomicAppend.Move move = new AtomicAppend.Move(OwnedConsumer.CONSUMER.name(), from,
+                new LogPosition(value.instance(), value.index() + 1));
+        Runnable succeeded = consumer.history.reset();
+        consumer.writes.append(host.calls(), "a script", new Writes.Append(
+                AtomicAppend.of(false, List.of(), List.of(move), List.of()), null, LogId.UNKNOWN, null), outcome -> {
+                    if (outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
+                        consumer.count("a script", "moved on");
+                        succeeded.run();
                     }
                 });
     }

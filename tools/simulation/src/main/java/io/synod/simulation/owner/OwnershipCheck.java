@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds each learner's table, each grant and each owner's read against the {@link ReferenceOwner}. So the table must
@@ -127,6 +128,12 @@ public final class OwnershipCheck implements ClusterListener {
     /** Returns where the consumer is after all that is decided. */
     LogPosition position() {
         return reference.state().position();
+    }
+
+    /** Returns the value at which the consumer is stuck after all that is decided; null if it is not stuck. */
+    @Nullable
+    LogPosition stuckAt() {
+        return reference.state().stuckAt();
     }
 
     void granted(String owner, ConsumerView answer) {

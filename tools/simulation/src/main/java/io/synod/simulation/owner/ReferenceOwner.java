@@ -43,6 +43,7 @@ final class ReferenceOwner {
     private final Map<Long, String> claimants = new HashMap<>();
     private final Set<Long> fenced = new HashSet<>();
     private final Set<LogPosition> everStuckAt = new HashSet<>();
+    private final Set<LogPosition> everRefusedAt = new HashSet<>();
     private final NavigableMap<LogPosition, Boolean> parked = new TreeMap<>();
     private LogPosition position = LogPosition.NOWHERE;
     private LogPosition origin = LogPosition.NOWHERE;
@@ -81,12 +82,22 @@ final class ReferenceOwner {
                             && move.equals(new AtomicAppend.Move(name, position, move.to())))) {
                 raiseEpoch();
             }
+            if (verdict == Verdict.CONSUMER_ELSEWHERE && append.moves().stream().anyMatch(move -> position
+                    .isBefore(move.to()) && move.equals(new AtomicAppend.Move(name, position, move.to())))) {
+                everRefusedAt.add(position);
+            }
             return;
         }
         ConsumerCommand command = ConsumerCommand.in(append);
         append.moves().stream().filter(move -> move.consumer().equals(name))
                 .forEach(move -> move(move, command != null));
-        if (command != null) {
+        if (command != null && command.change() instanceof ConsumerCommand.Skip(LogPosition value)
+                && append.moves().getFirst().from().equals(position)) {
+            checks.that(value.equals(skipped) && everRefusedAt.contains(position), "W9",
+                    "an epoch is ended at %s for no refused move, or %s is skipped with it", position, value);
+            raiseEpoch();
+            stuckAt = null;
+        } else if (command != null) {
             apply(command.change());
         }
     }

@@ -2,14 +2,20 @@ package io.synod.node.learner.call;
 
 import io.synod.answer.ConsumerOwnership;
 import io.synod.answer.ProblemType;
+import io.synod.learner.session.ConsumerState;
+import io.synod.learner.session.StreamTable;
+import io.synod.learner.state.LogState;
 import io.synod.node.problem.ProblemException;
 import io.synod.ownership.ConsumerCall;
+import io.synod.ownership.OperatorCalls;
 import io.synod.ownership.OwnerCalls;
 import io.synod.ownership.Refusal;
 import io.synod.protocol.Levels;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.runtime.thread.Scheduler;
 import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Takes the steps that a {@link ConsumerCall} decides, on the caller's thread. Thread-safe. */
@@ -17,6 +23,7 @@ public final class ConsumerCalls {
 
     /** An owner must have time left to renew its lease at another learner. */
     private static final long CALL_MILLIS = 3_000;
+    private static final Duration GRACE_POLL = Duration.ofMillis(50);
 
     private final Consumers consumers;
     private final OwnAppends appends;
@@ -33,6 +40,45 @@ public final class ConsumerCalls {
     /** Runs {@link OwnerCalls#claim}. */
     public ConsumerOwnership claim(String consumer, String owner, int leaseMillis) throws InterruptedException {
         return run(consumer, OwnerCalls.claim(owner, leaseMillis, consumers.drawClaimNumber()));
+    }
+
+    /**
+     * Ends the epochs of stuck owners that are all that stands against the moves of a failed append (rule W9). Anyone
+     * may ask about an append, so only a move that the log has refused counts.
+     */
+    public void makeWay(List<AtomicAppend.Move> moves) throws InterruptedException {
+        if (moves.stream().allMatch(move -> move.hasEpoch() || !move.from().isBefore(move.to()))) {
+            return;
+        }
+        for (long begunNanos = scheduler.nanoTime();; scheduler.sleep(GRACE_POLL)) {
+            long waitedNanos = scheduler.nanoTime() - begunNanos;
+            long graceNanos = consumers
+                    .ask(state -> moves.stream().mapToLong(move -> graceNanos(move, state)).max().orElseThrow());
+            if (graceNanos == Long.MAX_VALUE) {
+                return;
+            }
+            if (waitedNanos >= graceNanos) {
+                for (AtomicAppend.Move move : moves) {
+                    if (consumers.ask(state -> hasRefused(move, state))) {
+                        var unused = run(move.consumer(), OperatorCalls.makeWay(move, waitedNanos));
+                    }
+                }
+                return;
+            }
+        }
+    }
+
+    private static long graceNanos(AtomicAppend.Move move, LogState log) {
+        ConsumerState state = log.consumer(move.consumer());
+        if (state.fence() == move.fromEpoch() && state.position().equals(move.from())) {
+            return 0;
+        }
+        return hasRefused(move, log) ? OperatorCalls.graceNanos(move, state) : Long.MAX_VALUE;
+    }
+
+    private static boolean hasRefused(AtomicAppend.Move move, LogState log) {
+        StreamTable streams = log.sessions().streams();
+        return streams != null && streams.ownerships().hasRefused(move);
     }
 
     /** Returns a consumer after all that was acknowledged before this call, at any protocol level. */
