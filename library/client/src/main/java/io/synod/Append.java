@@ -173,8 +173,8 @@ public final class Append<T> {
 
     /**
      * Adds a move of a consumer from one position to another. The move is also a condition: the append fails unless the
-     * consumer is at {@code from}, and no process owns it. {@link LogConsumer#reset} also moves a consumer that is
-     * owned. An append can have at most 16 moves.
+     * consumer is at {@code from}. If a process owns the consumer, the move must lead backwards, or past a value at
+     * which the owner is stuck. {@link LogConsumer#reset} moves any consumer. An append can have at most 16 moves.
      *
      * @param from the consumer's current position, or null if the consumer does not exist yet
      * @param to the consumer's new position, which must not lie beyond the end of the log, or null to delete the

@@ -159,11 +159,17 @@ public final class OwnershipTable {
                 raiseEpoch(entry, millis);
                 entry.awaitsReset = true;
                 changes++;
-            } else if (entry != null && entry.fence != 0 && !move.hasEpoch() && move.from().equals(entry.position)
-                    && move.from().isBefore(move.to())) {
+            } else if (entry != null && mayYield(entry, move, append)) {
                 entry.refused = move;
             }
         }
+    }
+
+    /** An append with values is most likely a reader's result, so it passes only an owner that says it is stuck. */
+    private static boolean mayYield(Ownership entry, AtomicAppend.Move move, AtomicAppend append) {
+        boolean isStuck = entry.failure != null && !entry.failure.isOver();
+        return entry.fence != 0 && !move.hasEpoch() && move.from().equals(entry.position)
+                && move.from().isBefore(move.to()) && (isStuck || append.values().isEmpty());
     }
 
     private static boolean hasChanged(Ownership entry, long revision) {

@@ -348,6 +348,8 @@ class OwnedConsumersTests {
         Append<String> forwards = Append.<String>empty().moving(name, a, new Position(a.log(), a.instance() + 1, 0));
         assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(forwards)::join)
                 .hasCauseInstanceOf(ConflictException.class).hasMessageContaining("has an owner");
+        assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(Append.of("result").moving(name, a, a.next()))::join)
+                .hasCauseInstanceOf(ConflictException.class).hasMessageContaining("has an owner");
 
         consumer.reset(a.next());
         assertThatThrownBy(() -> claim.follow(a).poll(SOON)).isInstanceOf(ConflictException.class)
