@@ -6,6 +6,7 @@ import io.synod.protocol.stream.ConsumerCommand;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.role.Deterministic;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The calls by which a process gets, keeps and gives up a consumer (rules W1, W3, W5 and W6). */
@@ -61,6 +62,11 @@ public final class OwnerCalls {
     /** Begins the lease anew. That also succeeds after the lease's end, as long as nobody has taken the consumer. */
     public static ConsumerCall renew(long epoch, @Nullable ConsumerFault fault) {
         return ofOwner(epoch, new ConsumerCommand.Renew(epoch, fault));
+    }
+
+    /** Returns whether a renewal would change nothing but the time of a lease that still lasts (rule W8). */
+    public static boolean isRoutine(ConsumerCall.Seen seen, long epoch, @Nullable ConsumerFault fault) {
+        return seen.isLeased() && seen.state().isOwnedAt(epoch) && Objects.equals(fault, seen.state().fault());
     }
 
     /** Parks a value, or records that another attempt at a parked value has failed. */

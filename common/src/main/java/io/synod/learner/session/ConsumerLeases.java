@@ -36,6 +36,17 @@ public final class ConsumerLeases {
     /** The owners that the last search has found; null once they have a time. */
     private @Nullable Map<String, ConsumerState.Owner> found;
 
+    /** For each claim whose renewal no entry of the log has, the round that was told of it. */
+    private final Map<Long, Long> told = new LinkedHashMap<>();
+
+    /**
+     * Begins the lease of a claim anew (rule W8). A claim that this learner has not delivered needs nothing, since its
+     * lease begins later.
+     */
+    public void onRenewed(long call, long nowNanos) {
+        told.put(call, nowNanos);
+    }
+
     /** Notices the renewals and the failed moves that were delivered since the last search. */
     @SuppressWarnings("ReferenceEquality") // a snapshot replaces the table
     public void onRound(@Nullable StreamTable streams, long nowNanos) {
@@ -44,6 +55,11 @@ public final class ConsumerLeases {
             found.forEach((consumer, owner) -> timed.put(consumer, notice(consumer, owner, nowNanos)));
             noticed = timed;
             found = null;
+        }
+        if (!told.isEmpty()) {
+            noticed.replaceAll((name, one) -> told.containsKey(one.owner.call()) ? new Noticed(one.owner, nowNanos)
+                    : one);
+            told.values().removeIf(roundNanos -> nowNanos - roundNanos > 0);
         }
         OwnershipTable table = streams == null ? null : streams.ownerships();
         if (table != null && (table != searched
@@ -75,7 +91,8 @@ public final class ConsumerLeases {
     /** Returns whether a consumer has an owner whose lease may still last. */
     public boolean isLeased(ConsumerState consumer, long nowNanos) {
         ConsumerState.Owner owner = consumer.owner();
-        return owner != null && nowNanos - notice(consumer.name(), owner, nowNanos).nanos < leaseNanos(owner);
+        return owner != null && (told.containsKey(owner.call())
+                || nowNanos - notice(consumer.name(), owner, nowNanos).nanos < leaseNanos(owner));
     }
 
     private static long leaseNanos(ConsumerState.Owner owner) {

@@ -29,7 +29,7 @@ public record ConsumerState(String name, LogPosition position, long movedMillis,
      *
      * @param epoch the epoch that its claim has begun
      * @param call identifies that claim
-     * @param renewals how often the lease was renewed
+     * @param renewals how often the lease was renewed in the log
      */
     public record Owner(String name, long epoch, int leaseMillis, long call, long renewals) {}
 

@@ -237,6 +237,7 @@ class BothServersTests {
             400 | GET /api/values?consumer=none | '' | ''
             400 | GET /api/values?epoch=1 | '' | ''
             200 | GET /peer/failures | '' | ''
+            400 | GET /peer/leases?claims=x | '' | ''
             200 | GET /peer/stored | '' | ''
             400 | GET /peer/log | '' | ''
             400 | GET /peer/checkpoint | '' | ''

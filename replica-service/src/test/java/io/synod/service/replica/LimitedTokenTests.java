@@ -61,7 +61,7 @@ class LimitedTokenTests {
             "readIntegrationGraph", "rebuildIntegrationGraph", "listMetrics", "readMetric", "listLoggers", "readLogger",
             "setLogger", "transferLog", "transferSnapshot", "listSnapshots", "listNewestCheckpoints",
             "transferCheckpoint", "readRetention", "readStored", "transferErasures", "transferOrigins", "transferState",
-            "readEnvelopes", "transferFailures", "readHolding");
+            "readEnvelopes", "transferFailures", "readHolding", "renewLeases");
 
     @TempDir
     private static Path directory;

@@ -6,6 +6,7 @@ import io.synod.learner.Learner;
 import io.synod.learner.session.ConsumerLeases;
 import io.synod.learner.session.OwnershipTable;
 import io.synod.learner.session.SessionTable;
+import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.log.ReadFence;
 import io.synod.node.reading.StreamChecks;
 import io.synod.ownership.OperatorCalls;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Processes that contend for a consumer keep the rules W1 to W6, and each mutant of those rules is caught. */
+/** Processes that contend for a consumer keep the rules W1 to W9, and each mutant of those rules is caught. */
 @Tag("long")
 @Isolated("a mutant changes a class for the whole JVM")
 class OwnershipTests {
@@ -52,6 +53,7 @@ class OwnershipTests {
                 Arguments.of("serves an ended epoch", ReadFence.class, "ReadFence$Epochs.require", "W4: "),
                 Arguments.of("begins no generation", OwnershipTable.class, "OwnershipTable.reset", "W1: "),
                 Arguments.of("lets no script set an owner back", SessionTable.class, "OwnershipTable.onFailed", "W1: "),
+                Arguments.of("forgets a quiet renewal", Consumers.class, "ConsumerLeases.onRenewed", "ONE_OWNER"),
                 Arguments.of("skips any value", OperatorCalls.class, "OperatorCalls.isElsewhere", "W6: "));
     }
 

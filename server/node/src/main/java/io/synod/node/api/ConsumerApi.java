@@ -79,7 +79,7 @@ final class ConsumerApi {
                     "the consumer 'billing' is owned by shop-2/91c0", OWNED, NOT_UPGRADED, TOO_MANY_CONSUMERS);
 
     private static final Call RENEW = withFault(VALUE, change("renew", "Renew the lease of a consumer", OF_OWNER,
-            call -> call.report(OwnerCalls.renew(call.epoch(), call.faultIfAny())).withOnlyDue()))
+            call -> call.renew().withOnlyDue()))
             .describedAs("Succeeds after the lease's end too, unless the epoch has ended. With error or hung it says"
                     + " that the consumer is stuck, and without them that it is not.")
             .unaudited().parameter(EPOCH.required()).problem(409, "The epoch has ended", fenced(), FENCED);

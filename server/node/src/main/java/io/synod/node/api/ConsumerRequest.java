@@ -29,11 +29,22 @@ record ConsumerRequest(Request request, LearnerPart learner) {
 
     /** Runs a call that may report a fault, and keeps the fault's message. */
     ConsumerOwnership report(ConsumerCall call) throws IOException, InterruptedException {
-        String message = request.text("message");
-        ConsumerFault fault = message.isEmpty() ? null : fault();
-        ConsumerOwnership answer = run(call);
+        return keepMessage(faultOfMessage(), run(call));
+    }
+
+    /** Renews a lease, and keeps the message of its fault. */
+    ConsumerOwnership renew() throws IOException, InterruptedException {
+        return keepMessage(faultOfMessage(),
+                learner.consumerCalls().renew(consumer(), epoch(), faultIfAny(), learner.leasePeers()));
+    }
+
+    private @Nullable ConsumerFault faultOfMessage() throws IOException, InterruptedException {
+        return request.text("message").isEmpty() ? null : fault();
+    }
+
+    private ConsumerOwnership keepMessage(@Nullable ConsumerFault fault, ConsumerOwnership answer) throws IOException {
         if (fault != null) {
-            learner.failureMessages().report(answer, fault, message);
+            learner.failureMessages().report(answer, fault, request.text("message"));
         }
         return answer;
     }

@@ -18,6 +18,7 @@ import io.synod.node.http.Call;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Parameter;
 import io.synod.node.http.ServedNode;
+import io.synod.node.learner.peer.LeaseCall;
 import io.synod.node.learner.peer.PeerServer;
 import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
@@ -71,6 +72,11 @@ final class PeerApi {
                             request.number("last"), request.exchange())),
             call("GET", "/peer/failures", "transferFailures", "The messages of consumers' failures").sealed()
                     .handledBy(served -> request -> server(served).failures(served.learner().failureMessages().held(),
+                            request.exchange())),
+            call("GET", LeaseCall.PATH, "renewLeases", "Begin the leases of consumers anew").sealed()
+                    .parameter(text(QUERY, "claims", "The random numbers of the claims").required())
+                    .handledBy(served -> request -> served.learner().leaseCall().answer(
+                            served.learner().quietRenewals().take(LeaseCall.claimsIn(request.text("claims"))),
                             request.exchange())),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> held(served, request -> served.learner().states().newest())),

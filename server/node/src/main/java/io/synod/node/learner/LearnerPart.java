@@ -21,6 +21,7 @@ import io.synod.node.learner.call.FailureMessages;
 import io.synod.node.learner.call.LogStates;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.OwnAppends;
+import io.synod.node.learner.call.QuietRenewals;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
@@ -36,6 +37,8 @@ import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.ErasureFetcher;
 import io.synod.node.learner.peer.FailureFetcher;
 import io.synod.node.learner.peer.HeldLog;
+import io.synod.node.learner.peer.LeaseCall;
+import io.synod.node.learner.peer.LeaseSender;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
 import io.synod.node.learner.peer.PeerSeals;
@@ -89,6 +92,9 @@ public final class LearnerPart implements RolePart {
     private final StreamIndex index;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
+    private final QuietRenewals quietRenewals;
+    private final LeaseCall leaseCall;
+    private final LeaseSender leaseSender;
     private final FailureFetcher failureFetcher;
     private final FailureMessages failureMessages;
     private final LogSummaries summaries;
@@ -157,8 +163,12 @@ public final class LearnerPart implements RolePart {
         this.consumers = new Consumers(role, loop, log, index, kept,
                 new ClaimNumbers(platform.random(), host.isAlone()), scheduler);
         log.fenceBy(consumers::requireEpoch);
+        this.quietRenewals = new QuietRenewals(configuration.id(), consumers, host.memberships(), scheduler);
+        this.leaseCall = new LeaseCall(peers);
+        this.leaseSender = new LeaseSender(peers, leaseCall);
         this.consumerCalls = new ConsumerCalls(consumers,
-                new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);
+                new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), quietRenewals, readIndexes,
+                scheduler);
         this.failureFetcher = new FailureFetcher(log, peers);
         this.failureMessages = new FailureMessages(log, failureFetcher::fetch);
         this.summaries = new LogSummaries(consumers, failureMessages, log, store, index, kept, onDisk);
@@ -333,6 +343,19 @@ public final class LearnerPart implements RolePart {
         return consumerCalls;
     }
 
+    public QuietRenewals quietRenewals() {
+        return quietRenewals;
+    }
+
+    public LeaseCall leaseCall() {
+        return leaseCall;
+    }
+
+    /** Returns what carries renewals to the other learners over HTTP. */
+    public QuietRenewals.Peers leasePeers() {
+        return leaseSender::tell;
+    }
+
     public FailureMessages failureMessages() {
         return failureMessages;
     }
@@ -441,6 +464,7 @@ public final class LearnerPart implements RolePart {
             retention.stop();
         }
         failureFetcher.stop();
+        leaseSender.stop();
         inherited.stop();
         erasureFetcher.stop();
         eraser.close();

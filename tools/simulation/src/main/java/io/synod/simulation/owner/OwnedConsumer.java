@@ -13,8 +13,10 @@ import io.synod.model.Write;
 import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.reading.StreamChecks;
 import io.synod.ownership.ConsumerCall;
+import io.synod.ownership.LeaseReceipt;
 import io.synod.ownership.OperatorCalls;
 import io.synod.ownership.OwnerCalls;
+import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
@@ -29,10 +31,13 @@ import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Trace;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The consumer that has owners in a run, and what its processes and operators share. */
@@ -101,18 +106,35 @@ public final class OwnedConsumer {
                 }));
     }
 
-    private static ConsumerOwnership run(HostedLearner service, ConsumerAction action) throws InterruptedException {
+    private ConsumerOwnership run(HostedLearner service, ConsumerAction action) throws InterruptedException {
         ConsumerCalls calls = service.part().consumerCalls();
         String name = CONSUMER.name();
         return switch (action) {
             case ConsumerAction.Claim claim -> calls.claim(name, claim.owner(), claim.leaseMillis());
-            case ConsumerAction.Renew renew -> calls.run(name, OwnerCalls.renew(renew.epoch(), renew.fault()));
+            case ConsumerAction.Renew renew ->
+                    calls.renew(name, renew.epoch(), renew.fault(), call -> tell(service, call));
             case ConsumerAction.Release release ->
                     calls.run(name, OwnerCalls.release(release.owner(), 0, release.fault()));
             case ConsumerAction.Park park -> calls.run(name, OwnerCalls.park(park.epoch(), park.fault()));
             case ConsumerAction.Unpark unpark -> calls.run(name, OwnerCalls.unpark(unpark.epoch(), unpark.value()));
             default -> throw new IllegalArgumentException("no owner makes the call " + action);
         };
+    }
+
+    /** Carries a renewal to the other learners. */
+    private List<CompletableFuture<Optional<LeaseReceipt>>> tell(HostedLearner from, long call) {
+        Ids learners = from.part().quietRenewals().learners().ids();
+        List<CompletableFuture<Optional<LeaseReceipt>>> receipts = new ArrayList<>();
+        for (int id = 0; id < learners.end(); id++) {
+            if (learners.contains(id) && id != from.learner().id()) {
+                CompletableFuture<Optional<LeaseReceipt>> receipt = new CompletableFuture<>();
+                http.call(from.host(), id, SECOND, peer -> peer.part().quietRenewals().take(List.of(call)).getFirst(),
+                        answer -> receipt.complete(answer instanceof Answer.Ok<LeaseReceipt> ok
+                                ? Optional.of(ok.value()) : Optional.empty()));
+                receipts.add(receipt);
+            }
+        }
+        return receipts;
     }
 
     /** Makes the operator's call that a request chooses at some learner, and runs an action if it succeeds. */

@@ -7,16 +7,20 @@ import io.synod.learner.session.StreamTable;
 import io.synod.learner.state.LogState;
 import io.synod.node.problem.ProblemException;
 import io.synod.ownership.ConsumerCall;
+import io.synod.ownership.LeaseReceipt;
 import io.synod.ownership.OperatorCalls;
 import io.synod.ownership.OwnerCalls;
 import io.synod.ownership.Refusal;
 import io.synod.protocol.Levels;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.ConsumerFault;
 import io.synod.runtime.thread.Scheduler;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the steps that a {@link ConsumerCall} decides, on the caller's thread. Thread-safe. */
 public final class ConsumerCalls {
@@ -25,12 +29,19 @@ public final class ConsumerCalls {
     private static final long CALL_MILLIS = 3_000;
     private static final Duration GRACE_POLL = Duration.ofMillis(50);
 
+    /** A renewal waits for others for this part of its lease. Clients ask a second learner after 200 ms. */
+    private static final int HOLD_SHARE = 100;
+    private static final long HOLD_MILLIS_MAX = 100;
+
     private final Consumers consumers;
     private final OwnAppends appends;
+    private final QuietRenewals quiet;
     private final ReadIndexes readIndexes;
     private final Scheduler scheduler;
 
-    public ConsumerCalls(Consumers consumers, OwnAppends appends, ReadIndexes readIndexes, Scheduler scheduler) {
+    public ConsumerCalls(Consumers consumers, OwnAppends appends, QuietRenewals quiet, ReadIndexes readIndexes,
+            Scheduler scheduler) {
+        this.quiet = quiet;
         this.consumers = consumers;
         this.appends = appends;
         this.readIndexes = readIndexes;
@@ -39,7 +50,32 @@ public final class ConsumerCalls {
 
     /** Runs {@link OwnerCalls#claim}. */
     public ConsumerOwnership claim(String consumer, String owner, int leaseMillis) throws InterruptedException {
-        return run(consumer, OwnerCalls.claim(owner, leaseMillis, consumers.drawClaimNumber()));
+        ConsumerCall claim = OwnerCalls.claim(owner, leaseMillis, consumers.drawClaimNumber());
+        long begunNanos = begin();
+        LeaseReceipt.Learners among = quiet.learners();
+        return leased(takeSteps(consumer, claim, begunNanos, 0), among, begunNanos);
+    }
+
+    /** Runs {@link OwnerCalls#renew}, unless the renewal has no news and all learners take it (rule W8). */
+    public ConsumerOwnership renew(String consumer, long epoch, @Nullable ConsumerFault fault,
+            QuietRenewals.Peers peers) throws InterruptedException {
+        long begunNanos = begin();
+        LeaseReceipt.Learners among = quiet.learners();
+        ConsumerCall.Seen seen = consumers.see(consumer);
+        ConsumerState.Owner owner = seen.state().owner();
+        long holdNanos = 0;
+        if (owner != null && OwnerCalls.isRoutine(seen, epoch, fault)) {
+            if (quiet.renew(owner, peers)) {
+                return leased(seen, among, begunNanos);
+            }
+            holdNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(HOLD_MILLIS_MAX, owner.leaseMillis() / HOLD_SHARE));
+        }
+        return leased(takeSteps(consumer, OwnerCalls.renew(epoch, fault), begunNanos, holdNanos), among, begunNanos);
+    }
+
+    private ConsumerOwnership leased(ConsumerCall.Seen seen, LeaseReceipt.Learners among, long begunNanos) {
+        quiet.onRenewed(Objects.requireNonNull(seen.state().owner()), among, begunNanos);
+        return consumers.ownershipOf(seen);
     }
 
     /**
@@ -92,16 +128,27 @@ public final class ConsumerCalls {
      * @throws ProblemException if the call is refused, or its outcome is unknown
      */
     public ConsumerOwnership run(String consumer, ConsumerCall call) throws InterruptedException {
-        long endNanos = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CALL_MILLIS);
+        return consumers.ownershipOf(takeSteps(consumer, call, begin(), 0));
+    }
+
+    /** Waits until this learner has all that was delivered anywhere, and returns when the wait began. */
+    private long begin() throws InterruptedException {
+        long begunNanos = scheduler.nanoTime();
         var unused = readIndexes.await(CALL_MILLIS);
+        return begunNanos;
+    }
+
+    private ConsumerCall.Seen takeSteps(String consumer, ConsumerCall call, long begunNanos, long holdNanos)
+            throws InterruptedException {
+        long endNanos = begunNanos + TimeUnit.MILLISECONDS.toNanos(CALL_MILLIS);
         for (boolean hasWritten = false;;) {
             ConsumerCall.Seen seen = consumers.see(consumer);
             switch (call.next(seen, hasWritten)) {
                 case ConsumerCall.Done() -> {
-                    return consumers.ownershipOf(seen);
+                    return seen;
                 }
                 case ConsumerCall.Refuse(Refusal type, String detail) -> throw problemOf(type, detail);
-                case ConsumerCall.Submit(AtomicAppend append) -> hasWritten |= submit(append, endNanos);
+                case ConsumerCall.Submit(AtomicAppend append) -> hasWritten |= submit(append, holdNanos, endNanos);
             }
         }
     }
@@ -116,7 +163,7 @@ public final class ConsumerCalls {
         };
     }
 
-    private boolean submit(AtomicAppend append, long endNanos) throws InterruptedException {
+    private boolean submit(AtomicAppend append, long holdNanos, long endNanos) throws InterruptedException {
         int level = consumers.ask(state -> state.position() == 0 ? 0 : state.nextLevel());
         if (level == 0) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
@@ -126,7 +173,7 @@ public final class ConsumerCalls {
             throw ProblemException.conflict(ProblemType.NOT_UPGRADED, "the log is at protocol level " + level
                     + ", and consumers have owners from level " + Levels.OWNERSHIP + " on; run 'synod upgrade'");
         }
-        return switch (scheduler.nanoTime() - endNanos < 0 ? appends.submit(append, endNanos)
+        return switch (scheduler.nanoTime() - endNanos < 0 ? appends.submit(append, holdNanos, endNanos)
                 : OwnAppends.Verdict.UNKNOWN) {
             case HOLDS -> true;
             case FAILS -> false;

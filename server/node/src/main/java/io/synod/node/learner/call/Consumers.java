@@ -66,6 +66,14 @@ public final class Consumers {
         return onLoop(nowNanos -> seen(learner.logState().consumer(name), nowNanos));
     }
 
+    /** Returns once this learner has begun the leases of some claims anew. */
+    void onRenewed(List<Long> calls) throws InterruptedException {
+        var unused = onLoop(nowNanos -> {
+            calls.forEach(call -> learner.leases().onRenewed(call, nowNanos));
+            return true;
+        });
+    }
+
     private ConsumerCall.Seen seen(ConsumerState state, long nowNanos) {
         boolean isLeased = learner.leases().isLeased(state, nowNanos) && !claimNumbers.hasEnded(state.owner());
         return new ConsumerCall.Seen(state, isLeased, learner.leases().awaitsReset(state, nowNanos),

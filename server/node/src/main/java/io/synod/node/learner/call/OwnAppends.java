@@ -13,7 +13,9 @@ import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,8 @@ public final class OwnAppends {
     enum Verdict {
         HOLDS, FAILS, TOO_LARGE, UNKNOWN
     }
+
+    private record Held(Bytes append, CompletableFuture<Verdict> verdict) {}
 
     private final Relays relays;
     private final Relay relay;
@@ -51,13 +55,19 @@ public final class OwnAppends {
         return random.nextLong();
     }
 
-    /** Submits an append, and waits until this learner has delivered its turn, or until a time of the scheduler. */
-    Verdict submit(AtomicAppend append, long endNanos) throws InterruptedException {
+    /**
+     * Submits an append, and waits until this learner has delivered its turn, or until a time of the scheduler.
+     *
+     * @param holdNanos for how long the append may wait for others, so that they share an instance
+     */
+    Verdict submit(AtomicAppend append, long holdNanos, long endNanos) throws InterruptedException {
         OwnClaim claim = claim();
         Bytes bytes = append.toBytes();
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
         boolean isKnown = scheduler.awaitDone(claim.settled, endNanos - scheduler.nanoTime())
-                && loop.execute((now, effects) -> claim.send(bytes, verdict))
+                && loop.execute((now, effects) -> claim.add(new Held(bytes, verdict), holdNanos == 0))
+                && (holdNanos == 0 || scheduler.awaitDone(verdict, holdNanos)
+                        || loop.execute((now, effects) -> claim.sendHeld()))
                 && scheduler.awaitDone(verdict, endNanos - scheduler.nanoTime());
         return isKnown ? verdict.resultNow() : Verdict.UNKNOWN;
     }
@@ -93,10 +103,23 @@ public final class OwnAppends {
         volatile boolean isOver;
         volatile long number;
         private final Map<Long, CompletableFuture<Verdict>> waiting = new LinkedHashMap<>();
+        private final List<Held> held = new ArrayList<>();
         private @Nullable SessionId session;
         private long sent;
 
-        void send(Bytes append, CompletableFuture<Verdict> verdict) {
+        void add(Held append, boolean isUrgent) {
+            held.add(append);
+            if (isUrgent) {
+                sendHeld();
+            }
+        }
+
+        void sendHeld() {
+            held.forEach(one -> send(one.append, one.verdict));
+            held.clear();
+        }
+
+        private void send(Bytes append, CompletableFuture<Verdict> verdict) {
             if (isOver || session == null) {
                 verdict.complete(Verdict.UNKNOWN);
                 return;
