@@ -53,7 +53,7 @@ class OwnershipTests {
                 Arguments.of("serves an ended epoch", ReadFence.class, "ReadFence$Epochs.require", "W4: "),
                 Arguments.of("begins no generation", OwnershipTable.class, "OwnershipTable.reset", "W1: "),
                 Arguments.of("lets no script set an owner back", SessionTable.class, "OwnershipTable.onFailed", "W1: "),
-                Arguments.of("forgets a quiet renewal", Consumers.class, "ConsumerLeases.onRenewed", "ONE_OWNER"),
+                Arguments.of("forgets a quiet renewal", Consumers.class, "ConsumerLeases.onRenewed", "one owner: "),
                 Arguments.of("skips any value", OperatorCalls.class, "OperatorCalls.isElsewhere", "W6: "));
     }
 
