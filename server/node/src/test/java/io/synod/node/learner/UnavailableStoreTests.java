@@ -51,7 +51,6 @@ class UnavailableStoreTests {
         LearnerServiceSettings settings = mock(LearnerServiceSettings.class);
         when(settings.isDurable()).thenReturn(true);
         when(settings.directory()).thenReturn(directory);
-        
 
         try (OriginKeeper keeper = new OriginKeeper(log, settings, Scheduler.SYSTEM)) {
             await().atMost(WAIT).until(() -> keeper.allowCut(1) == 1);
