@@ -81,6 +81,20 @@ final class Healer {
         });
     }
 
+    /** Returns whether the store has some instances. It reads them, since it may have damage that nobody has met. */
+    boolean isVerified(InstanceRanges wanted) throws IOException, InterruptedException {
+        return holds(wanted) && turn.take(() -> {
+            for (InstanceRanges open = wanted; !open.isEmpty() && holds(wanted);) {
+                open = open.above(store.check(open.first()).covered().last());
+            }
+            return holds(wanted);
+        });
+    }
+
+    private boolean holds(InstanceRanges wanted) {
+        return wanted.minus(holdings.own().sound()).isEmpty();
+    }
+
     private void report(InstanceRanges taken, String source, boolean isEarlier) {
         Holding own = holdings.own();
         if (!isEarlier) {

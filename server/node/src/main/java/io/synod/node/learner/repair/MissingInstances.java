@@ -115,12 +115,17 @@ public final class MissingInstances implements Need {
                 : (range, bytesMax) -> calls.at(source).records(log.logId(), range, bytesMax));
     }
 
-    /** A remnant goes when the store has all of it that the learner is meant to keep. */
-    private boolean dropIfSpent(CopySource remnant) throws IOException {
+    /** Returns the instances of a remnant that the learner is meant to keep. */
+    private InstanceRanges wantedOf(CopySource remnant) {
         Holding own = holdings.own();
         long unwanted = Math.max(own.wantsEarlier() ? 0 : own.first() - 1,
                 Math.min(own.first() - 1, own.lack().givenUpThrough()));
-        if (!remnant.copy().holding().sound().minus(own.sound()).above(unwanted).isEmpty()) {
+        return remnant.copy().holding().sound().above(unwanted);
+    }
+
+    /** A remnant goes when the store has all of it that the learner is meant to keep. */
+    private boolean dropIfSpent(CopySource remnant) throws IOException, InterruptedException {
+        if (!healer.isVerified(wantedOf(remnant))) {
             return false;
         }
         remnant.copy().close();
