@@ -75,7 +75,8 @@ public final class LastConsumer {
     private boolean canRead() {
         List<HostedLearner> known = learners.running().stream()
                 .filter(service -> host.learners().contains(service.learner().id())).toList();
-        return known.stream().allMatch(this::delivers) && isRetained(position(), known);
+        return known.stream().allMatch(this::delivers) && isRetained(position(), known)
+                && known.stream().noneMatch(service -> service.hasLostAnyFrom(position().instance()));
     }
 
     private static boolean isRetained(LogPosition position, List<HostedLearner> among) {

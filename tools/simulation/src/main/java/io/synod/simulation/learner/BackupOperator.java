@@ -3,9 +3,11 @@ package io.synod.simulation.learner;
 import io.synod.backup.BackupLayout;
 import io.synod.node.learner.call.Backups;
 import io.synod.protocol.InstanceRanges;
+import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,12 +95,16 @@ public final class BackupOperator implements ClusterListener {
     /** Has a learner take what it lacks from a backup, as {@code synod repair --from} does. */
     public void fill(HostedLearner learner, Backup backup) {
         around.http().call(learner.host(), learner.learner().id(), TIMEOUT_NANOS, service -> {
-            InstanceRanges gained = Objects.requireNonNull(service.part().repairs().instances())
-                    .fillFrom(service.disk().mount(backup.disk()), Duration.ofSeconds(1)).gained();
-            if (!gained.isEmpty()) {
-                around.faults().countHistory("fills from a backup");
+            try {
+                InstanceRanges gained = Objects.requireNonNull(service.part().repairs().instances())
+                        .fillFrom(service.disk().mount(backup.disk()), Duration.ofSeconds(1)).gained();
+                if (!gained.isEmpty()) {
+                    around.faults().countHistory("fills from a backup");
+                }
+                return gained;
+            } catch (LoopUnavailableException e) {
+                throw new IOException("the learner stops", e);
             }
-            return gained;
         }, answer -> around.trace().print(() -> learner.host() + " is filled from a backup: " + answer));
     }
 }

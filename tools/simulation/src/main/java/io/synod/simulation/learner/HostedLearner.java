@@ -218,6 +218,12 @@ public final class HostedLearner {
                 || part.store().snapshots().stream().anyMatch(at -> at >= Math.max(instance, damage.last() + 1));
     }
 
+    /** Whether this learner has a hole from an instance on that no member can fill. Readers stop there. */
+    public boolean hasLostAnyFrom(long instance) {
+        return !disk().table().holes().above(instance - 1).minus(around.copiesCheck().storedBeside(learner.id()))
+                .isEmpty();
+    }
+
     /** Whether this learner knows of another learner, and so calls it. */
     public boolean knows(int peer) {
         return peers.addresses().all().contains(Peers.addressOf(peer));
