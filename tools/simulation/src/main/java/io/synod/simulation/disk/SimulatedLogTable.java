@@ -44,6 +44,8 @@ final class SimulatedLogTable implements LogTable {
     /** Where the log begins after a skip in the commit that is under way. A cut in that commit drops only the rest. */
     private long firstAfterSkip;
     private boolean isErasingStopped;
+    /** How many threads rewrite files now. */
+    private int working;
     private BiConsumer<InstanceRanges, String> onUnreadable = (_, _) -> {};
 
     SimulatedLogTable(LearnerDisk disk, LogFiles files, SimulatedScheduler scheduler, SeededRandom random,
@@ -271,7 +273,12 @@ final class SimulatedLogTable implements LogTable {
     }
 
     private void work(long nanos) throws IOException, InterruptedException {
-        scheduler.sleep(Duration.ofNanos(nanos));
+        working++;
+        try {
+            scheduler.sleep(Duration.ofNanos(isErasingStopped ? 0 : nanos));
+        } finally {
+            working--;
+        }
         if (isErasingStopped || disk.hasFailed() || disk.isFull()) {
             throw new IOException("the files cannot be rewritten now");
         }
@@ -280,6 +287,10 @@ final class SimulatedLogTable implements LogTable {
     @Override
     public void stopErasing() {
         isErasingStopped = true;
+        // The store waits for those threads with a real lock, which would block the whole simulation.
+        while (working > 0) {
+            scheduler.block(REWRITE_NANOS_MAX);
+        }
     }
 
     @Override
