@@ -54,7 +54,8 @@ public enum FileKind {
     public static final Set<FileKind> OF_AN_INDEX = Set.copyOf(EnumSet.range(INDEX_SST, INDEX_NOTES));
 
     /** These folders of a data directory have the layout of a data directory again. */
-    private static final Pattern COPY = Pattern.compile("^((former|remnant)-\\d+|backup/[^/]+|set-aside-[^/]+/learner)/");
+    private static final Pattern COPY =
+            Pattern.compile("^((former|remnant)-\\d+|backup/[^/]+|set-aside-[^/]+/learner)/");
 
     private final Pattern path;
 

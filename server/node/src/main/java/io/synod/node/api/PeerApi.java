@@ -56,7 +56,8 @@ final class PeerApi {
             call("GET", "/peer/retention", "readRetention", "The limits that a new learner may take").sealed()
                     .handledBy(served -> request -> server(served).retention(request.exchange())),
             call("GET", "/peer/stored", "readStored", "The instance up to which the log is on the disk").sealed()
-                    .handledBy(served -> request -> server(served).stored(served.learner().held().holding(), request.exchange())),
+                    .handledBy(served -> request -> server(served).stored(served.learner().held().holding(),
+                            request.exchange())),
             call("GET", "/peer/holding", "readHolding", "What this learner holds, and by which limits").sealed()
                     .handledBy(
                             served -> request -> server(served).holding(served.learner().held(), request.exchange())),

@@ -49,7 +49,6 @@ final class Eraser implements AutoCloseable {
     /** The loop copies this many bytes into its window in about a millisecond. */
     private static final long GROUP_BYTES = 4 << 20;
 
-
     private final Learner learner;
     private final Loop loop;
     private final DeliveredLog log;
@@ -145,7 +144,8 @@ final class Eraser implements AutoCloseable {
             }
             // Remnants, and the copy for a running backup, keep the files from before the erasure.
             long inRemnants = repairs.erasedInRemnants();
-            long through = Math.min(Math.min(log.erasedThrough(), inRemnants), backups.dropCopiesFromBefore(lastErased));
+            long through =
+                    Math.min(Math.min(log.erasedThrough(), inRemnants), backups.dropCopiesFromBefore(lastErased));
             onLoop(() -> learner.erased(through));
             isFailureTold = false;
             return through >= lastErased && inRemnants == Long.MAX_VALUE;
@@ -178,11 +178,13 @@ final class Eraser implements AutoCloseable {
         record.save();
         long finished = unfinished.lastUpTo(last);
         onLoop(() -> unfinished.finish(last));
-        logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished, rewritten);
+        logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished,
+                rewritten);
         return finished;
     }
 
-    private long rewriteInstances(ErasurePass pass, Erasures erasures, StreamCopies copies) throws IOException, InterruptedException {
+    private long rewriteInstances(ErasurePass pass, Erasures erasures, StreamCopies copies)
+            throws IOException, InterruptedException {
         List<Delivered> group = new ArrayList<>();
         long bytes = 0;
         long count = 0;

@@ -41,7 +41,8 @@ public final class HistoryNemesis implements ClusterListener {
             around.events().after(1 + random.exponential(nanosMean), () -> {
                 if (!isResting) {
                     List<Host> learners = victim.hosts().stream()
-                            .filter(host -> host.type() == NodeType.LEARNER || host.type() == NodeType.REPLICA).toList();
+                            .filter(host -> host.type() == NodeType.LEARNER || host.type() == NodeType.REPLICA)
+                            .toList();
                     strike(learners.get(random.between(0, learners.size() - 1)));
                     start();
                 }

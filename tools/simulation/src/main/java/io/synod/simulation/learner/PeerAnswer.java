@@ -104,7 +104,8 @@ final class PeerAnswer implements PeerExchange {
     void disturb(SeededRandom random) {
         byte[] given = bytes();
         body.reset();
-        if (given.length > 0 && (firstInstance() > 0 || headers.containsKey("Synod-Checksum")) && random.nextBoolean()) {
+        if (given.length > 0 && (firstInstance() > 0 || headers.containsKey("Synod-Checksum"))
+                && random.nextBoolean()) {
             given[random.between(0, given.length - 1)] ^= 1;
             body.writeBytes(given);
         } else {

@@ -68,7 +68,7 @@ public record FaultOptions(
                 },
                 mix == Mix.SNAPSHOTS ? random.between(SECOND / 4, SECOND)
                         : mix == Mix.HISTORY ? random.between(SECOND, 5 * SECOND)
-                        : sometimes(random, calm || duels, 0.7, 12),
+                                : sometimes(random, calm || duels, 0.7, 12),
                 mix == Mix.REJOINS
                         ? random.logBetween(SECOND / 500, SECOND / 10)
                         : random.logBetween(SECOND / 100, duels || mix == Mix.SNAPSHOTS ? SECOND / 4 : 5 * SECOND),

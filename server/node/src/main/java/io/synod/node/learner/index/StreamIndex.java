@@ -275,7 +275,8 @@ public final class StreamIndex implements AutoCloseable {
     private <T extends @Nullable Object> T ask(long instance, T otherwise, Question<T> question) {
         // The log may have got back instances whose segments were dropped.
         return ask(indexed -> instance >= Math.max(indexed.first(), log.first()) && instance < indexed.end().instance(),
-                otherwise, (opened, indexed) -> opened.beginsAfter(instance) ? otherwise : question.ask(opened, indexed));
+                otherwise,
+                (opened, indexed) -> opened.beginsAfter(instance) ? otherwise : question.ask(opened, indexed));
     }
 
     private <T extends @Nullable Object> T ask(Predicate<IndexTable.Progress> suffices, T otherwise,
@@ -334,7 +335,8 @@ public final class StreamIndex implements AutoCloseable {
             return new StreamCopies(streams, last, (stream, instance) -> ask(instance, instance,
                     (opened, indexed) -> instance < indexed.copiesFrom()
                             ? instance
-                            : Math.max(opened.coveredFrom(indexed.copiesFrom()) - 1, opened.lastCopyUpTo(stream, instance))));
+                            : Math.max(opened.coveredFrom(indexed.copiesFrom()) - 1,
+                                    opened.lastCopyUpTo(stream, instance))));
         }
         return new StreamCopies(List.of(Bytes.EMPTY), last, (any, instance) -> instance);
     }
@@ -407,7 +409,8 @@ public final class StreamIndex implements AutoCloseable {
     /** Returns the last instance up to one that may have a value of a filter. */
     long lastUpTo(StreamFilter filter, long instance) {
         return ask(instance, instance,
-                (opened, indexed) -> Math.max(opened.coveredFrom(indexed.first()) - 1, opened.lastUpTo(filter, instance)));
+                (opened, indexed) -> Math.max(opened.coveredFrom(indexed.first()) - 1,
+                        opened.lastUpTo(filter, instance)));
     }
 
     /**

@@ -349,7 +349,8 @@ public final class PeerSource {
     public LogPart records(LogId log, InstanceRanges.Range range, long bytesMax) throws IOException {
         try {
             return LogPart.of(
-                    checked(log, "/peer/records?first=" + range.first() + "&last=" + range.last() + "&bytes=" + bytesMax),
+                    checked(log,
+                            "/peer/records?first=" + range.first() + "&last=" + range.last() + "&bytes=" + bytesMax),
                     range);
         } catch (IllegalArgumentException e) {
             throw new IOException("its records cannot be understood: " + e.getMessage(), e);

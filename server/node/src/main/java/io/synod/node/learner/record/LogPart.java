@@ -42,9 +42,11 @@ public record LogPart(List<Delivered> instances, long erasedThrough) {
     /** Returns {@code erasedThrough} (8 bytes), and each instance (8) with the length (4) and bytes of its record. */
     public byte[] toBytes() {
         ByteBuffer out = ByteBuffer
-                .allocate(Math.toIntExact(Long.BYTES + bytes() + (long) instances.size() * (Long.BYTES + Integer.BYTES)))
+                .allocate(
+                        Math.toIntExact(Long.BYTES + bytes() + (long) instances.size() * (Long.BYTES + Integer.BYTES)))
                 .putLong(erasedThrough);
-        instances.forEach(one -> out.putLong(one.instance()).putInt(LogRecords.length(one)).put(LogRecords.record(one)));
+        instances
+                .forEach(one -> out.putLong(one.instance()).putInt(LogRecords.length(one)).put(LogRecords.record(one)));
         return out.array();
     }
 

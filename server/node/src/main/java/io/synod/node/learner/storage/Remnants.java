@@ -64,8 +64,10 @@ public final class Remnants {
             return loaded;
         }
         Path remnant = keep(path, opened, engine, loaded, last);
-        log.error("The store in {} is damaged: {}. The learner goes back from instance {} to {}, and takes the rest from"
-                + " the other members and from {}, which it deletes afterwards", path,
+        log.error(
+                "The store in {} is damaged: {}. The learner goes back from instance {} to {}, and takes the rest from"
+                        + " the other members and from {}, which it deletes afterwards",
+                path,
                 hasBase ? "instance " + (last + 1) + " cannot be read" : "no snapshot can be read", loaded.last(), last,
                 remnant);
         LogChange truncated = new LogChange.Truncated(last);

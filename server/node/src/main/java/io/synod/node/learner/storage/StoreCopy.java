@@ -69,7 +69,8 @@ public final class StoreCopy implements AutoCloseable {
                 throw new IOException("it has log " + loaded.logId() + ", and this learner has log " + log);
             }
             return new StoreCopy(table, loaded,
-                    former != null && isFormer ? Math.min(loaded.last(), former.lastOf(loaded.logId())) : loaded.last());
+                    former != null && isFormer ? Math.min(loaded.last(), former.lastOf(loaded.logId()))
+                            : loaded.last());
         } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
             table.close();
             throw new IOException(directory + " cannot be used: " + e.getMessage(), e);
@@ -111,7 +112,8 @@ public final class StoreCopy implements AutoCloseable {
             throw new UncheckedIOException(new IOException("the copy is closed"));
         }
         try {
-            return instance < loaded.first() || instance > last ? null : LogRecords.read(instance, table.read(instance));
+            return instance < loaded.first() || instance > last ? null
+                    : LogRecords.read(instance, table.read(instance));
         } catch (ResourceExhaustedException e) {
             throw new UncheckedIOException(e);
         } catch (IOException | IllegalArgumentException e) {

@@ -86,7 +86,6 @@ final class StoredRecords {
         return stored;
     }
 
-
     /** Makes the instances of a window readable while they await their commit. */
     void awaitIn(RecordWindow window) {
         pending = window;

@@ -32,7 +32,8 @@ public final class BufferedExchange implements PeerExchange {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
             case "/peer/retention" -> server.retention(exchange);
             case "/peer/records" ->
-                server.records(exchange.number("first"), exchange.number("last"), exchange.number("bytes"), exchange);
+                    server.records(exchange.number("first"), exchange.number("last"), exchange.number("bytes"),
+                            exchange);
             case "/peer/origins" -> server.origins(exchange.number("first"), exchange.number("last"), exchange);
             case "/peer/checkpoints" -> server.checkpoints(exchange.target().endsWith("times=true"), exchange);
             case "/peer/snapshots" -> server.snapshots(exchange);
