@@ -60,7 +60,7 @@ final class CopySource {
     /** Takes one part, and returns false if the copy has nothing for the learner now. */
     boolean take() throws IOException, InterruptedException {
         Holding before = copy.holding();
-        HealingStep step = healer.next(before);
+        HealingStep step = healer.nextFromCopy(before);
         // A hole that was found in the copy changes the next step, so that counts as progress too.
         return step == null ? continueLog()
                 : healer.take(step, directory.toString(), copy::read) || !copy.holding().equals(before);

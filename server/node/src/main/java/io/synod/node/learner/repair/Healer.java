@@ -60,6 +60,13 @@ final class Healer {
                 holdings.census().readable(), storing.snapshotInstances());
     }
 
+    /** As {@link #next}, for a copy. A copy never grows, so what lies between its end and the store is a hole in it. */
+    @Nullable HealingStep nextFromCopy(Holding copy) {
+        InstanceRanges gap = InstanceRanges.of(copy.last() + 1, holdings.own().first() - 1);
+        return next(gap.isEmpty() || copy.sound().isEmpty() ? copy
+                : Holding.onDisk(copy.first(), gap.last(), copy.holes().union(gap), copy.limits()));
+    }
+
     /** Carries out a step, and returns whether the store has changed. */
     boolean take(HealingStep step, String name, Source source) throws IOException, InterruptedException {
         LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
