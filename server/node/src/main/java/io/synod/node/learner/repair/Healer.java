@@ -61,7 +61,8 @@ final class Healer {
     }
 
     /** As {@link #next}, for a copy. A copy never grows, so what lies between its end and the store is a hole in it. */
-    @Nullable HealingStep nextFromCopy(Holding copy) {
+    @Nullable
+    HealingStep nextFromCopy(Holding copy) {
         InstanceRanges gap = InstanceRanges.of(copy.last() + 1, holdings.own().first() - 1);
         return next(gap.isEmpty() || copy.sound().isEmpty() ? copy
                 : Holding.onDisk(copy.first(), gap.last(), copy.holes().union(gap), copy.limits()));
