@@ -98,7 +98,8 @@ final class LearnerRepair {
                 idleSteps = filled.gained().isEmpty() ? idleSteps + 1 : 0;
             }
         }
-        throw new CommandFailure(ExitStatus.FAILED, learner + " makes no progress with this copy, which may be damaged");
+        throw new CommandFailure(ExitStatus.FAILED,
+                learner + " makes no progress with this copy, which may be damaged");
     }
 
     private void end() {

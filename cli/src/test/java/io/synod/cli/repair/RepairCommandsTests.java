@@ -81,7 +81,8 @@ class RepairCommandsTests {
                     : new JsonMapper().readTree(body).path("step").asString());
             boolean fills = steps.getLast().equals("fill");
             lacks(left);
-            byte[] answer = (fills ? filled : "{'needsFiles':true}").replace("'", "\"").getBytes(StandardCharsets.UTF_8);
+            byte[] answer =
+                    (fills ? filled : "{'needsFiles':true}").replace("'", "\"").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(fills ? status : 200, answer.length);
             exchange.getResponseBody().write(answer);
             exchange.close();
