@@ -150,7 +150,7 @@ function tables(cluster) {
   table('scrubs', ['', 'last scrub ended', 'present scrub', 'instances healed'], scrubbing, ({ node, role, view: { history } }) => ({
     cells: [node, history.scrub.endedAt ? clock(history.scrub.endedAt) : 'none yet',
       history.scrub.percent == null ? '–' : `${history.scrub.percent} %`, count(history.healedInstances)],
-    remark: history.holes && [role.damage ? 'bad' : '', `${role.damage ? 'Unreadable' : 'Given up'}: ${history.holes.replaceAll(',', ', ')}`],
+    remark: history.holes && [role.damage ? 'bad' : '', `${role.damage ? 'Unreadable instances' : 'Instances given up'}: ${history.holes.replaceAll(',', ', ')}`],
   }));
 }
 

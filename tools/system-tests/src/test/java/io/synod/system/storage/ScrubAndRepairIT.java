@@ -42,9 +42,9 @@ class ScrubAndRepairIT {
             List<String> whole = cluster.deliveredLog("replica-0");
             // After a restart the old instances are in sorted files, and not in memory.
             synod.run("stop").requireOk();
-            cluster.startMissing();
+            synod.run("up").requireOk();
             assertThat(synod.run("scrub").requireOk().out()).contains("no damage", "range: 2 of 2");
-            assertThat(synod.run("status").requireOk().out()).contains("Healthy.", "Last scrub: replica 0 ended 2");
+            assertThat(synod.run("status").requireOk().out()).contains("Healthy.", "Last scrub: replica-0 ended 2");
 
             flip(synod, 0, 10);
             assertThat(synod.run("scrub", "--learner", "0").requireOk().out()).contains("damaged and healed: instance")
