@@ -61,7 +61,8 @@ class LimitedTokenTests {
             "readIntegrationGraph", "rebuildIntegrationGraph", "listMetrics", "readMetric", "listLoggers", "readLogger",
             "setLogger", "transferLog", "transferSnapshot", "listSnapshots", "listNewestCheckpoints",
             "transferCheckpoint", "readRetention", "readStored", "transferErasures", "transferOrigins", "transferState",
-            "readEnvelopes", "transferFailures", "readHolding", "transferRecords", "scrub", "repair", "repairFile");
+            "readEnvelopes", "transferFailures", "readHolding", "transferRecords", "scrub", "repair", "repairFile",
+            "renewLeases");
 
     @TempDir
     private static Path directory;
