@@ -201,6 +201,15 @@ public final class Learner implements Role {
         }
     }
 
+    /**
+     * A store that has only a former log's instances was there when the new log began, so the configuration names that
+     * log's first acceptors. An empty learner may start years later, when they have all been replaced.
+     */
+    @Override
+    public boolean followsHearsay(LogId log, boolean areAcceptorsGone) {
+        return log.equals(logId()) || (areAcceptorsGone && !hasDelivered());
+    }
+
     private boolean hasDelivered() {
         return delivery.state().position() > 0;
     }

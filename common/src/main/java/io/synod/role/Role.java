@@ -56,6 +56,15 @@ public interface Role {
     }
 
     /**
+     * Returns whether the role lets a node without an acceptor lead it into a log that continues another (rule R2).
+     *
+     * @param areAcceptorsGone whether the node has waited in vain for the acceptors that it knows
+     */
+    default boolean followsHearsay(LogId log, boolean areAcceptorsGone) {
+        return true;
+    }
+
+    /**
      * The node has left a log that an acceptor of a later log says has ended (rule R2), or has started and remembers
      * such a log (rule R4).
      */

@@ -197,6 +197,9 @@ final class Inbox {
     private boolean isOfOwnLog(Peer from, LogId log, List<Message> messages, long nowNanos) {
         Memberships known = node.memberships();
         boolean hasEnded = logs.hasEnded(log, known);
+        if (!hasEnded && from.node.type().hosts(RoleType.ACCEPTOR)) {
+            logs.heardAcceptor();
+        }
         if (!hasEnded && log.isKnown() && known.logId().isKnown()) {
             logs.heard(from, log, known, nowNanos);
         }
@@ -254,7 +257,7 @@ final class Inbox {
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
         Memberships told = update.memberships();
-        if (told.number() == 0 || logs.hasEnded(told.logId(), known) || !believes(from, told, known)) {
+        if (told.number() == 0 || logs.hasEnded(told.logId(), known) || !believes(from, told, known, nowNanos)) {
             return;
         }
         if (known.areOfOtherLogThan(told.logId())) {
@@ -268,9 +271,9 @@ final class Inbox {
      * Returns whether a sender's word about a log counts. A node without an acceptor may remember a log that no longer
      * exists. So its word never brings an acceptor into a log or out of one, and never stops a node.
      */
-    private boolean believes(Peer from, Memberships told, Memberships known) {
+    private boolean believes(Peer from, Memberships told, Memberships known, long nowNanos) {
         return from.node.type().hosts(RoleType.ACCEPTOR) || known.number() > 0 && known.logId().equals(told.logId())
-                || !self.hosts(RoleType.ACCEPTOR) && node.fits(told) && !node.needsAcceptorsWord(told);
+                || !self.hosts(RoleType.ACCEPTOR) && node.fits(told) && !node.needsAcceptorsWord(told, nowNanos);
     }
 
     /**

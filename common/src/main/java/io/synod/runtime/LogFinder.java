@@ -39,6 +39,8 @@ final class LogFinder {
 
     /** How long a node waits for a quorum of its own log, once an acceptor has named another log. */
     static final long DOUBT_NANOS = 1_000_000_000L;
+    /** After a restore, the new log's acceptors have this long to start before they count as replaced. */
+    private static final long GONE_NANOS = 10_000_000_000L;
     private static final int ENDED_MAX = 64;
 
     private final @Nullable Continuation continuation;
@@ -49,6 +51,8 @@ final class LogFinder {
     private final LogId[] named = new LogId[Quorums.ACCEPTORS_MAX];
     private boolean doubts;
     private long doubtNanos;
+    private boolean awaitsAcceptors;
+    private long awaitedSinceNanos;
     private @Nullable Memberships found;
     /** The memberships of the log that this node has left last. */
     private @Nullable Memberships left;
@@ -117,6 +121,20 @@ final class LogFinder {
                 && rules.leavesLog(count(members, log), members.acceptors().size(), isDue)) {
             found = known.ofOtherLog(log, lowestLevel);
         }
+    }
+
+    /** Records a datagram of an acceptor that is in no ended log, and so can name the present log now or later. */
+    void heardAcceptor() {
+        awaitsAcceptors = false;
+    }
+
+    /** Begins or continues a wait for any acceptor, and returns whether the wait has lasted too long. */
+    boolean awaitAcceptors(long nowNanos) {
+        if (!awaitsAcceptors) {
+            awaitsAcceptors = true;
+            awaitedSinceNanos = nowNanos;
+        }
+        return nowNanos - awaitedSinceNanos >= GONE_NANOS;
     }
 
     /** Records the memberships of another log that has not ended. */

@@ -289,10 +289,14 @@ public final class Node {
     /**
      * Returns whether only an acceptor may bring this node into a log (rule R2). Two restores of one backup begin logs
      * that fit the same configuration, and a learner stays in the first one in which it delivers. Until members change,
-     * the acceptors of its configuration can name the right one.
+     * the acceptors of its configuration can name the right one. After a change, it depends on what the learner holds.
      */
-    boolean needsAcceptorsWord(Memberships log) {
-        return settings.type() == NodeType.LEARNER && settings.continuation() != null && log.number() == 1;
+    boolean needsAcceptorsWord(Memberships log, long nowNanos) {
+        if (settings.type() != NodeType.LEARNER || settings.continuation() == null) {
+            return false;
+        }
+        boolean areGone = logs.awaitAcceptors(nowNanos);
+        return log.number() == 1 || !Arrays.stream(roles).allMatch(role -> role.followsHearsay(log.logId(), areGone));
     }
 
     /** The memberships that the node uses. May be called by any thread. */

@@ -44,15 +44,22 @@ class EndedLogTests {
     private static final Memberships NEW = formed(20, CONTINUATION);
 
     private final TestCluster cluster = new TestCluster(LAYOUT);
-    private final Learner learner = new Learner(LearnerSettings.of(0, LAYOUT, Quorums.majority(3)),
-            new LearnerRecovery(new StorageId(1, 5), LogId.UNKNOWN, null, List.of(Bytes.EMPTY, Bytes.EMPTY)),
-            new SplittableRandom(1));
+    private final Learner learner = learnerWith(LogId.UNKNOWN, Bytes.EMPTY, Bytes.EMPTY);
+
+    private static Learner learnerWith(LogId log, Bytes... stored) {
+        return new Learner(LearnerSettings.of(0, LAYOUT, Quorums.majority(3)),
+                new LearnerRecovery(new StorageId(1, 5), log, null, List.of(stored)), new SplittableRandom(1));
+    }
 
     private TestCluster.Host startLearner(@Nullable Continuation continuation) {
+        return startLearner(continuation, learner);
+    }
+
+    private TestCluster.Host startLearner(@Nullable Continuation continuation, Learner role) {
         return cluster.start(
                 NodeSettings.of(NodeType.LEARNER, 0, 300, TestCluster.CLUSTER, LAYOUT, TestCluster.DATAGRAM_BYTES)
                         .withHeapBuffers().withContinuation(continuation),
-                List.of(learner));
+                List.of(role));
     }
 
     private static Memberships formed(long store, @Nullable Continuation continuation) {
@@ -100,20 +107,74 @@ class EndedLogTests {
         assertThat(host.node.memberships()).isEqualTo(NEW);
     }
 
-    @Test
-    void aProposerThatHasOutlivedAnEarlierRestoreOfTheSameBackupLeadsNoLearnerThere() {
-        TestCluster.Host host = startLearner(CONTINUATION);
-        TestCluster.Host proposer = cluster.start(NodeType.PROPOSER, 0, 200);
-        Memberships earlier = formed(30, CONTINUATION);
-        proposer.role().onNextRound.add(effects -> effects.adopt(earlier));
-        for (int i = 0; i < 3; i++) {
-            proposer.role().sendNextRound(LEARNER, new MembershipUpdate(earlier));
+    private static Memberships changed(Memberships log, int changes) {
+        Membership old = log.newest();
+        Membership next = new Membership(old.number() + 1, old.level(), false, old.quorums(), old.trimQuorum(),
+                old.acceptors(), old.proposers(), old.learners());
+        return changes == 0 ? log : changed(log.decided(next, Memberships.ALPHA, log.start()), changes - 1);
+    }
+
+    private RecordingRole startProposer(Memberships log) {
+        RecordingRole proposer = cluster.start(NodeType.PROPOSER, 0, 200).role();
+        proposer.onNextRound.add(effects -> effects.adopt(log));
+        return proposer;
+    }
+
+    private void tell(RecordingRole proposer, Memberships log, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            proposer.sendNextRound(LEARNER, new MembershipUpdate(log));
             cluster.settle();
+            cluster.now += 1_000_000_000L;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aProposerThatHasOutlivedAnEarlierRestoreOfTheSameBackupLeadsNoRestoredLearnerThere(int changes) {
+        TestCluster.Host host = startLearner(CONTINUATION);
+        Memberships earlier = changed(formed(30, CONTINUATION), changes);
+        tell(startProposer(earlier), earlier, 60);
+        assertThat(host.node.memberships().number()).isZero();
+
+        start(0, NEW, 110);
+        assertThat(host.node.memberships()).isEqualTo(NEW);
+    }
+
+    @Test
+    void anEmptyLearnerFollowsNoProposerWhileAnAcceptorIsStillForming() {
+        TestCluster.Host host = startLearner(CONTINUATION, learnerWith(LogId.UNKNOWN));
+        Memberships earlier = changed(formed(30, CONTINUATION), 1);
+        RecordingRole proposer = startProposer(earlier);
+        cluster.start(NodeType.ACCEPTOR, 0, 100);
+        for (int i = 0; i < 20; i++) {
+            tell(proposer, earlier, 3);
+            say(0, new LearnerRegistered(LogId.UNKNOWN, 0, 0, true));
         }
         assertThat(host.node.memberships().number()).isZero();
 
         start(0, NEW, 110);
         assertThat(host.node.memberships()).isEqualTo(NEW);
+    }
+
+    @Test
+    void anEmptyLearnerWhoseAcceptorsWereAllReplacedFollowsAProposerAfterAWhile() {
+        TestCluster.Host host = startLearner(CONTINUATION, learnerWith(LogId.UNKNOWN));
+        Memberships present = changed(NEW, 2);
+        RecordingRole proposer = startProposer(present);
+        tell(proposer, present, 9);
+        assertThat(host.node.memberships().number()).isZero();
+
+        start(0, FORMER, 100);
+        tell(proposer, present, 4);
+        assertThat(host.node.memberships()).isEqualTo(present);
+    }
+
+    @Test
+    void aLearnerTakesTheMembersOfTheLogInItsStoreFromAProposerAtOnce() {
+        TestCluster.Host host = startLearner(CONTINUATION, learnerWith(NEW.logId(), Bytes.EMPTY, Bytes.EMPTY));
+        Memberships present = changed(NEW, 2);
+        tell(startProposer(present), present, 3);
+        assertThat(host.node.memberships()).isEqualTo(present);
     }
 
     /** By then the new log itself has said what it continues. */
