@@ -197,8 +197,8 @@ final class Inbox {
     private boolean isOfOwnLog(Peer from, LogId log, List<Message> messages, long nowNanos) {
         Memberships known = node.memberships();
         boolean hasEnded = logs.hasEnded(log, known);
-        if (!hasEnded && from.node.type().hosts(RoleType.ACCEPTOR)) {
-            logs.heardAcceptor();
+        if (!hasEnded) {
+            logs.noteBeacons(messages);
         }
         if (!hasEnded && log.isKnown() && known.logId().isKnown()) {
             logs.heard(from, log, known, nowNanos);

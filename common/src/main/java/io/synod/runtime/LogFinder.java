@@ -123,9 +123,13 @@ final class LogFinder {
         }
     }
 
-    /** Records a datagram of an acceptor that is in no ended log, and so can name the present log now or later. */
-    void heardAcceptor() {
-        awaitsAcceptors = false;
+    /** Ends the wait at the beacon of an acceptor that can name its log, now or once that log is formed. */
+    void noteBeacons(List<Message> messages) {
+        for (int i = 0; awaitsAcceptors && i < messages.size(); i++) {
+            if (messages.get(i) instanceof AcceptorBeacon beacon && beacon.status() != AcceptorBeacon.Status.OUT) {
+                awaitsAcceptors = false;
+            }
+        }
     }
 
     /** Begins or continues a wait for any acceptor, and returns whether the wait has lasted too long. */

@@ -148,7 +148,8 @@ class EndedLogTests {
         cluster.start(NodeType.ACCEPTOR, 0, 100);
         for (int i = 0; i < 20; i++) {
             tell(proposer, earlier, 3);
-            say(0, new LearnerRegistered(LogId.UNKNOWN, 0, 0, true));
+            say(0, new AcceptorBeacon(new StorageId(1, 20), LogId.UNKNOWN, AcceptorBeacon.Status.FORMING, Ballot.NONE,
+                    Ballot.NONE, Long.MAX_VALUE, 0, 0, 0, 0, false));
         }
         assertThat(host.node.memberships().number()).isZero();
 
