@@ -16,6 +16,8 @@ import java.util.TreeMap;
  * record consists of {@linkplain ErasureSpan spans}. Each span is a fact about the log, so spans may come from any
  * source, in any order, and more than once. The instances that no span covers are the record's <i>gaps</i>.
  *
+ * <p>This object knows what all spans cover, but <i>holds</i> only those that are not stored elsewhere.
+ *
  * <p>The record also has the <i>inherited</i> erasures: those that a former log made after the part that this log took
  * over, and that this log has yet to repeat (rule E11).
  */
@@ -25,23 +27,67 @@ public final class ErasureRecord {
     /** The instances after one and up to another, which may have erasures that the record lacks. */
     public record Gap(long after, long through) {}
 
-    private final NavigableMap<Long, ErasureSpan> spans = new TreeMap<>();
+    private final NavigableMap<Long, ErasureSpan> held = new TreeMap<>();
 
     /** The stretches that the spans cover together, as their last instance by the instance before their first. */
     private final NavigableMap<Long, Long> covered = new TreeMap<>();
 
     private final Map<Bytes, LogPosition> inherited = new LinkedHashMap<>();
 
-    /** Adds a span, and returns whether it says anything new. */
-    public boolean add(ErasureSpan span) {
-        ErasureSpan known = spans.get(span.instance());
-        if (known != null && known.after() <= span.after()) {
+    private int heldErasures;
+    private long forgotten;
+
+    /** Adds a span, and holds it if it says anything new. */
+    public void add(ErasureSpan span) {
+        if (span.instance() > forgotten && note(span)) {
+            ErasureSpan shorter = held.put(span.instance(), span);
+            heldErasures += span.erasures().size() - (shorter == null ? 0 : shorter.erasures().size());
+        }
+    }
+
+    /** Adds a span that is stored elsewhere, and returns whether it says anything new. */
+    public boolean note(ErasureSpan span) {
+        dropInheritedIn(span);
+        Map.Entry<Long, Long> known = covered.floorEntry(span.after());
+        if (known != null && known.getValue() >= span.instance()) {
             return false;
         }
-        spans.put(span.instance(), span);
         cover(span.after(), span.instance());
-        dropInheritedIn(span);
         return true;
+    }
+
+    /** Stops holding a span, because it is stored now. */
+    public void release(ErasureSpan span) {
+        if (held.remove(span.instance(), span)) {
+            heldErasures -= span.erasures().size();
+        }
+    }
+
+    /** Makes a gap of all that neither another record nor a held span covers. */
+    public void coverOnly(ErasureRecord stored) {
+        covered.clear();
+        covered.putAll(stored.covered);
+        held.values().forEach(span -> cover(span.after(), span.instance()));
+    }
+
+    /** Drops the oldest spans until at most so many erasures are held. Their instances are a gap for good. */
+    public void keepNewest(int erasures) {
+        while (heldErasures > erasures) {
+            ErasureSpan oldest = held.firstEntry().getValue();
+            release(oldest);
+            forgotten = oldest.instance();
+            Map<Long, Long> begun = covered.headMap(forgotten, false);
+            long end = begun.values().stream().reduce(forgotten, Math::max);
+            begun.clear();
+            if (end > forgotten) {
+                covered.put(forgotten, end);
+            }
+        }
+    }
+
+    /** Returns the last instance that {@link #keepNewest} has dropped; 0 for none. */
+    public long forgotten() {
+        return forgotten;
     }
 
     private void cover(long after, long through) {
@@ -61,7 +107,7 @@ public final class ErasureRecord {
     }
 
     /**
-     * Adds erasures of a former log. Those that this log has made already are left out.
+     * Adds erasures of a former log. A span that is added afterwards ends those that it repeats.
      *
      * @param last the last instance that both logs have. This log has other values after it, which must stay
      */
@@ -70,26 +116,6 @@ public final class ErasureRecord {
             inherited.merge(erasure.stream(), ErasureSpan.limited(erasure, last + 1).before(),
                     (one, other) -> one.isBefore(other) ? other : one);
         }
-        spans.values().forEach(this::dropInheritedIn);
-    }
-
-    /**
-     * Adds the record of a former log. Its erasures up to the last instance that both logs have are this log's too,
-     * and all others are inherited.
-     */
-    public void takeOver(ErasureRecord former, long last) {
-        former.spans.headMap(last, true).values().forEach(this::add);
-        List<LogEntry.Erasure> later = new ArrayList<>(former.inherited());
-        former.spans.tailMap(last, false).values().forEach(span -> later.addAll(span.erasures()));
-        inherit(later, last);
-    }
-
-    /** Returns a copy without the spans that end after an instance. */
-    public ErasureRecord upTo(long instance) {
-        ErasureRecord copy = new ErasureRecord();
-        spans.headMap(instance, true).values().forEach(copy::add);
-        copy.inherited.putAll(inherited);
-        return copy;
     }
 
     /** Returns the inherited erasures, at most one for each stream. */
@@ -103,31 +129,32 @@ public final class ErasureRecord {
                 .map(one -> new LogEntry.Erasure(one.getKey(), one.getValue())).toList();
     }
 
+    /** Returns whether the record has neither spans nor inherited erasures. */
+    public boolean isEmpty() {
+        return covered.isEmpty() && inherited.isEmpty();
+    }
+
     public int inheritedCount() {
         return inherited.size();
     }
 
-    /** Returns all spans, in the order of their instances. */
-    public List<ErasureSpan> spans() {
-        return List.copyOf(spans.values());
+    /** Returns the held spans, in the order of their instances. */
+    public List<ErasureSpan> held() {
+        return List.copyOf(held.values());
     }
 
-    /**
-     * Returns the first spans that cover any instance after one and up to another.
-     *
-     * @param limit the list ends with the span at which it has so many erasures
-     */
-    public List<ErasureSpan> spans(long after, long through, int limit) {
-        List<ErasureSpan> page = new ArrayList<>();
-        int erasures = 0;
-        for (ErasureSpan span : spans.tailMap(after, false).values()) {
-            if (erasures >= limit || span.after() >= through) {
+    public int heldErasures() {
+        return heldErasures;
+    }
+
+    /** Offers the held spans to a page. */
+    public void offerTo(SpanPage page) {
+        for (ErasureSpan span : held.tailMap(page.after(), false).values()) {
+            if (page.endsBefore(span.instance())) {
                 break;
             }
-            page.add(span);
-            erasures += span.erasures().size();
+            page.offer(span);
         }
-        return page;
     }
 
     /** Returns the gaps among the instances after one and up to another, in ascending order. */

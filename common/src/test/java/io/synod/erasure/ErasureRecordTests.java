@@ -23,6 +23,12 @@ class ErasureRecordTests {
         return new ErasureSpan(after, instance, 0, List.of(erasures));
     }
 
+    private List<ErasureSpan> spans(long after, long through, int limit) {
+        SpanPage page = new SpanPage(after, through, limit);
+        record.offerTo(page);
+        return page.spans();
+    }
+
     @Test
     void e10WhatNoSpanCoversIsAGapUntilASpanComes() {
         record.add(span(20, 30, erasure("b", 25)));
@@ -30,24 +36,20 @@ class ErasureRecordTests {
         assertThat(record.gaps(0, 40)).containsExactly(new Gap(0, 5), new Gap(10, 20), new Gap(30, 40));
         assertThat(record.gaps(12, 25)).containsExactly(new Gap(12, 20));
 
-        assertThat(record.add(span(25, 30, erasure("b", 25)))).isFalse();
-        assertThat(record.add(span(10, 30, erasure("b", 25)))).isTrue();
+        assertThat(record.note(span(25, 30, erasure("b", 25)))).isFalse();
+        record.add(span(10, 30, erasure("b", 25)));
         record.add(span(0, 5));
 
         assertThat(record.gaps(0, 30)).isEmpty();
-        assertThat(record.spans(0, 30, 1)).map(ErasureSpan::instance).containsExactly(5L, 10L);
-        assertThat(record.spans(10, 11, 9)).map(ErasureSpan::instance).containsExactly(30L);
+        assertThat(spans(0, 30, 1)).map(ErasureSpan::instance).containsExactly(5L, 10L);
+        assertThat(spans(10, 11, 9)).map(ErasureSpan::instance).containsExactly(30L);
     }
 
     @Test
     void e11LaterErasuresReachOnlyTheSharedInstancesAndEndWhenTheyAreRepeated() {
-        ErasureRecord former = new ErasureRecord();
-        former.add(span(0, 10, erasure("a", 8)));
-        former.add(span(10, 30, erasure("a", 7), erasure("b", 25), erasure("c", 4)));
+        record.inherit(List.of(erasure("a", 7), erasure("b", 25), erasure("c", 4)), 15);
+        record.add(span(0, 10, erasure("a", 8)));
 
-        record.takeOver(former, 15);
-
-        assertThat(record.spans()).map(ErasureSpan::instance).containsExactly(10L);
         assertThat(record.inherited()).containsExactly(erasure("b", 16), erasure("c", 4));
         record.add(span(10, 17, erasure("b", 15), erasure("c", 4)));
         assertThat(record.inherited()).containsExactly(erasure("b", 16));

@@ -2,6 +2,7 @@ package io.synod.node;
 
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.synod.answer.BackupFile;
 import io.synod.answer.BackupManifest;
@@ -96,6 +97,24 @@ class ErasureRecordKeepingTests {
             Files.writeString(file, Files.readString(file).replace("user-18", "user-19"));
             cluster.start(FIRST);
             awaitListed(cluster, FIRST, "user 17@\u00E9", "user-18");
+        }
+    }
+
+    @Test
+    void e10TheScrubFindsDamageOfTheRecordAndTheRunningLearnerMendsIt() throws Exception {
+        try (InProcessCluster cluster = cluster(1)) {
+            write(cluster, SECRET, "user-17");
+            erase(cluster, "user-17");
+            LearnerPart learner = cluster.node(FIRST).learner();
+            until(() -> new StreamErasures(learner).latest().complete());
+            Path file = directory.resolve(FIRST + "/learner/store/erasures");
+            String sound = Files.readString(file);
+            Files.writeString(file, sound.replace("user-17", "user-16"));
+
+            var _ = Objects.requireNonNull(learner.repairs().scrubber()).request();
+
+            until(() -> contentOf(file.toFile()).equals(sound));
+            awaitListed(cluster, FIRST, "user-17");
         }
     }
 

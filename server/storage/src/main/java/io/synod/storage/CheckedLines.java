@@ -22,16 +22,13 @@ public record CheckedLines(List<String> sound, boolean isDamaged) {
 
     /** Reads a file. A file that does not exist has no lines. */
     public static CheckedLines read(Path file) throws IOException {
-        String text = Files.notExists(file) ? "" : StoreFiles.read(file);
-        List<String> all = text.lines().toList();
-        List<String> sound = new ArrayList<>();
-        for (String line : all) {
-            String content = line.substring(line.indexOf(' ') + 1);
-            if (line.equals(checked(content))) {
-                sound.add(content);
+        try (CheckedLineReader lines = new CheckedLineReader(file, 0, Long.MAX_VALUE)) {
+            List<String> sound = new ArrayList<>();
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                sound.add(line);
             }
+            return new CheckedLines(sound, lines.isDamaged());
         }
-        return new CheckedLines(sound, sound.size() < all.size() || !(text.isEmpty() || text.endsWith("\n")));
     }
 
     /** Writes a file whole or not at all. The file is durable on return. */
@@ -48,7 +45,8 @@ public record CheckedLines(List<String> sound, boolean isDamaged) {
         }
     }
 
-    private static String checked(String line) {
+    /** Returns a line as a file has it, without its end. */
+    public static String checked(String line) {
         return HexFormat.of().toHexDigits(Bytes.ofUtf8(line).checksum()) + " " + line;
     }
 }

@@ -26,6 +26,12 @@ public final class StoreFiles {
 
     private static final int WRITE_BYTES_MAX = 1 << 16;
 
+    /** What a file is to have. */
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     private StoreFiles() {}
 
     /** Returns whether the operating system has a path, so that native code can open it. A simulated disk is not so. */
@@ -41,14 +47,21 @@ public final class StoreFiles {
 
     /** Writes the parts of a file, as {@link #write(Path, List)} writes lines. */
     public static void write(Path file, byte[]... parts) throws IOException {
-        Path whole = file.resolveSibling(file.getFileName() + ".new");
-        try (OutputStream out = Files.newOutputStream(whole)) {
+        write(file, out -> {
             for (byte[] part : parts) {
                 // The JDK copies each write to direct memory, of which a learner has little to spare.
                 for (int at = 0; at < part.length; at += WRITE_BYTES_MAX) {
                     out.write(part, at, Math.min(WRITE_BYTES_MAX, part.length - at));
                 }
             }
+        });
+    }
+
+    /** Writes a file that is too large for the heap, as {@link #write(Path, List)} writes lines. */
+    public static void write(Path file, Content content) throws IOException {
+        Path whole = file.resolveSibling(file.getFileName() + ".new");
+        try (OutputStream out = Files.newOutputStream(whole)) {
+            content.writeTo(out);
         }
         sync(whole, StandardOpenOption.WRITE);
         move(whole, file);

@@ -62,7 +62,7 @@ public final class LearnerRepairs {
         instances.openRemnants(settings.directory());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
-                turn, repairer, walk.scheduler());
+                walk.record(), turn, repairer, walk.scheduler());
         repairer.add(scrubber);
     }
 

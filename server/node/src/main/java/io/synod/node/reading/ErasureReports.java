@@ -2,6 +2,7 @@ package io.synod.node.reading;
 
 import io.synod.answer.ErasureList;
 import io.synod.answer.ErasurePreview;
+import io.synod.answer.ProblemType;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
@@ -16,6 +17,7 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +76,7 @@ public final class ErasureReports {
         long through = after;
         KeptErasures.Page page;
         do {
-            page = record.page(through, wanted - items.size());
+            page = page(through, wanted - items.size());
             itemsOf(page).stream().filter(item -> isShown.test(item.stream())).forEach(items::add);
             page.gaps().forEach(gap -> gaps.add(new ErasureList.Gap(gap.after() + 1, gap.through())));
             through = page.through();
@@ -82,6 +84,15 @@ public final class ErasureReports {
         String stopped = log.stopped();
         return new ErasureList(log.logId().toString(), items, through, through < page.last(), gaps.isEmpty(), gaps,
                 page.inherited(), stopped == null ? log.paused() : stopped);
+    }
+
+    private KeptErasures.Page page(long after, int limit) {
+        try {
+            return record.page(after, limit);
+        } catch (IOException e) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "this learner cannot read its record of erasures, so ask another: " + e);
+        }
     }
 
     private static List<ErasureList.Item> itemsOf(KeptErasures.Page page) {

@@ -4,6 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.catchup.PeerOffers;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.RetentionLimits;
+import io.synod.erasure.ErasureSpan;
 import io.synod.learner.exchange.CheckpointExchange.Offer;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -227,7 +228,13 @@ public final class PeerServer {
     /** Writes the first spans of a record of erasures that cover any instance after one and up to another. */
     public void erasures(KeptErasures record, long after, long through, PeerExchange exchange) throws IOException {
         requireTrusted();
-        writeLines(record.spans(after, through, ERASURES_MAX).stream().map(ErasureLines::of), exchange);
+        List<ErasureSpan> spans;
+        try {
+            spans = record.spans(after, through, ERASURES_MAX);
+        } catch (IOException e) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "its erasures cannot be read: " + e);
+        }
+        writeLines(spans.stream().map(ErasureLines::of), exchange);
     }
 
     /** Writes the messages of consumers' failures. */

@@ -1,7 +1,6 @@
 package io.synod.node.learner.repair;
 
 import io.synod.erasure.ErasurePass;
-import io.synod.erasure.ErasureSpan;
 import io.synod.erasure.Erasures;
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
@@ -108,17 +107,17 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
 
     /** Returns those erasures of a part's streams that its source has not carried out. */
     private Erasures since(LogPart part, long horizon) throws IOException {
-        if (record.gaps().stream().anyMatch(gap -> gap.through() > part.erasedThrough())) {
-            throw new IOException("the source has carried out erasures only up to instance " + part.erasedThrough()
-                    + ", and this learner's list of the later ones has a gap, so erased values could come back");
-        }
         Set<Bytes> streams = streamsIn(part);
         Erasures erasures = log.erasures().upTo(0);
         for (long after = part.erasedThrough(); after < horizon;) {
-            List<ErasureSpan> spans = record.spans(after, horizon, SPANS_A_PAGE);
-            spans.stream().filter(span -> span.instance() <= horizon).flatMap(span -> span.erasures().stream())
+            KeptErasures.Page page = record.page(after, SPANS_A_PAGE);
+            if (!page.gaps().isEmpty()) {
+                throw new IOException("the source has carried out erasures only up to instance " + part.erasedThrough()
+                        + ", and this learner's list of the later ones has a gap, so erased values could come back");
+            }
+            page.spans().stream().filter(span -> span.instance() <= horizon).flatMap(span -> span.erasures().stream())
                     .filter(erasure -> streams.contains(erasure.stream())).forEach(erasures::add);
-            after = spans.isEmpty() ? horizon : spans.getLast().instance();
+            after = page.through() < page.last() ? page.through() : horizon;
         }
         return erasures;
     }

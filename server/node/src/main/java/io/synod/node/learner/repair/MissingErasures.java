@@ -15,6 +15,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.repair.RepairSchedule.Subject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -40,17 +41,27 @@ public record MissingErasures(KeptErasures record, DeliveredLog log, LearnerStor
             for (Gap gap : record.gaps()) {
                 if (source.equals(OWN)) {
                     ErasureSpan.search(gap, instance -> snapshots.contains(instance) ? lastErasure(instance) : instance,
-                            this::batch, record::add);
+                            this::batch, this::add);
                 } else {
-                    calls.at(source).forEachErasure(log.logId(), gap, record::add);
+                    calls.at(source).forEachErasure(log.logId(), gap, this::add);
                 }
             }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         } finally {
             if (isRunning()) {
                 record.save();
             }
         }
         return false;
+    }
+
+    private void add(ErasureSpan span) {
+        try {
+            record.add(span);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean isRunning() {

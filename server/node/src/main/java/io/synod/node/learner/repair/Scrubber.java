@@ -6,6 +6,7 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.storage.DurableLearnerStore;
+import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LogTable;
 import io.synod.repair.RepairSchedule.Subject;
 import io.synod.repair.Scrub;
@@ -32,6 +33,7 @@ public final class Scrubber implements Need {
 
     private final DurableLearnerStore store;
     private final CheckpointStore checkpoints;
+    private final KeptErasures erasures;
     private final StoreTurn turn;
     private final Repairer repairer;
     private final Scheduler scheduler;
@@ -46,9 +48,10 @@ public final class Scrubber implements Need {
 
     /** @param directory the learner's data directory */
     public Scrubber(Scrub.Pace pace, Path directory, DurableLearnerStore store, CheckpointStore checkpoints,
-            StoreTurn turn, Repairer repairer, Scheduler scheduler) {
+            KeptErasures erasures, StoreTurn turn, Repairer repairer, Scheduler scheduler) {
         this.store = store;
         this.checkpoints = checkpoints;
+        this.erasures = erasures;
         this.turn = turn;
         this.repairer = repairer;
         this.scheduler = scheduler;
@@ -107,7 +110,7 @@ public final class Scrubber implements Need {
             LogTable.Checked checked = turn.take(() -> store.healing().check(instance));
             onRead(checked.covered().last(), checked.bytes());
         } else if (unread == null) {
-            onRead(0, turn.take(store.healing()::checkOtherFiles));
+            onRead(0, turn.take(store.healing()::checkOtherFiles) + erasures.check());
             unread = new ArrayDeque<>(checkpoints.all());
         } else if (!unread.isEmpty()) {
             onRead(0, checkpoints.check(unread.remove()));

@@ -2,19 +2,22 @@ package io.synod.node.learner.storage;
 
 import io.synod.erasure.ErasureRecord;
 import io.synod.erasure.ErasureSpan;
+import io.synod.erasure.SpanPage;
+import io.synod.logging.Logger;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a learner's {@link ErasureRecord} in step with its log, and in its {@link ErasureFile} (rule E10). Only
- * {@link #save} waits for the disk, and it holds up no other call. Thread-safe.
+ * Keeps a learner's {@link ErasureRecord} in step with its log, and in its {@link ErasureFile} (rule E10). The heap
+ * has only the spans that are not saved yet. A learner without a disk keeps the newest spans, and has a gap before them.
+ *
+ * <p>Only the methods that throw {@link IOException} wait for the disk, and they hold up no other. Thread-safe.
  */
 public final class KeptErasures {
 
@@ -27,18 +30,26 @@ public final class KeptErasures {
      */
     public record Page(List<ErasureSpan> spans, List<ErasureRecord.Gap> gaps, long through, long last, int inherited) {}
 
-    private final @Nullable Path directory;
-    private final ErasureRecord record;
-    private final List<ErasureSpan> unsaved = new ArrayList<>();
-    private final Object saving = new Object();
+    /** How many erasures a learner without a disk keeps. */
+    static final int IN_MEMORY_MAX = 100_000;
+
+    private static final int UNSAVED_MAX = 10_000;
+    private static final Logger logger = Logger.of(KeptErasures.class);
+
+    private final boolean hasDisk;
+    private final ErasureRecord record = new ErasureRecord();
+    /** Guards the file and the fields about it. It is taken before this object's monitor, which guards the record. */
+    private final Object disk = new Object();
     private volatile Runnable onGap = () -> {};
     private volatile LogId log;
 
     /** No erasure lies after this instance, up to the last delivered one. */
     private long last;
 
-    /** Whether the file has the record but for {@link #unsaved}. */
-    private boolean isAppendable;
+    private @Nullable ErasureIndex index;
+
+    /** Whether the file has damage, or lines that may not count any more. */
+    private boolean needsRewrite;
 
     /**
      * Reads the record of a learner whose store is open.
@@ -50,27 +61,31 @@ public final class KeptErasures {
      */
     public KeptErasures(@Nullable Path directory, LogId log, @Nullable Continuation continuation, long stored,
             long lastErasure) throws IOException {
-        this.directory = directory;
+        this.hasDisk = directory != null;
         this.log = log;
         this.last = lastErasure;
-        // The instances beyond the store are delivered again.
-        this.record = directory == null ? new ErasureRecord()
-                : ErasureFile.read(directory).recordOf(log, continuation).upTo(stored);
+        if (directory != null) {
+            ErasureFile file = ErasureFile.of(directory, log, continuation);
+            file.bequeath(record);
+            // The instances beyond the store are delivered again.
+            index = new ErasureIndex(file.upTo(stored), record);
+            needsRewrite = !index.isTidy();
+        }
     }
 
-    /** Sets the action that the loop's thread runs when the record may have got a gap. */
+    /** Sets the action that any thread runs when the record may have got a gap. It must not wait. */
     public void whenGap(Runnable action) {
         onGap = action;
     }
 
     /** Takes the next instance of a log, before any reader gets it. Only the loop's thread calls it. */
     public void delivered(LogId of, long instance, Bytes batch) {
-        name(of);
+        log = of;
         if (!LogEntry.Erasure.allIn(batch).isEmpty()) {
             synchronized (this) {
                 ErasureSpan span = ErasureSpan.of(last, instance, batch);
                 last = instance;
-                add(span);
+                hold(span);
             }
         }
     }
@@ -81,45 +96,82 @@ public final class KeptErasures {
      * @param lastErasure the log's last erasure, which may lie among the instances that follow in the same round
      */
     public void skipped(LogId of, long snapshot, long lastErasure) {
-        name(of);
+        log = of;
         synchronized (this) {
             last = Math.min(snapshot, lastErasure);
         }
         onGap.run();
     }
 
-    private void name(LogId of) {
-        if (!of.equals(log)) {
-            synchronized (this) {
-                log = of;
-                isAppendable = false;
-            }
-        }
-    }
-
     /** Adds a span of this log, unless it lies ahead of what the learner has delivered. */
-    public synchronized void add(ErasureSpan span) {
-        if (span.instance() <= last && record.add(span) && directory != null) {
-            unsaved.add(span);
+    public void add(ErasureSpan span) throws IOException {
+        if (hold(span)) {
+            save();
         }
     }
 
-    /** Returns all gaps, in ascending order. */
+    /** Returns whether it is time to save. */
+    private synchronized boolean hold(ErasureSpan span) {
+        if (span.instance() <= last) {
+            record.add(span);
+        }
+        if (!hasDisk) {
+            record.keepNewest(IN_MEMORY_MAX);
+        }
+        return hasDisk && record.heldErasures() >= UNSAVED_MAX;
+    }
+
+    /** Returns the gaps to fill, in ascending order. Those are all, but for what a learner in memory has dropped. */
     public synchronized List<ErasureRecord.Gap> gaps() {
-        return record.gaps(0, last);
+        return record.gaps(record.forgotten(), last);
     }
 
-    /** See {@link ErasureRecord#spans(long, long, int)}. */
-    public synchronized List<ErasureSpan> spans(long after, long through, int limit) {
-        return record.spans(after, through, limit);
+    /**
+     * Returns the spans of a {@link SpanPage}. Any call may find damage and so make a gap. A caller that must know what
+     * is missing therefore uses {@link #page}.
+     *
+     * @throws IOException also if the file has lost some of the spans, which are gaps from then on
+     */
+    public List<ErasureSpan> spans(long after, long through, int limit) throws IOException {
+        return require(read(after, through, limit)).spans;
     }
 
-    /** Returns the part after an instance, up to the instance at which it has so many erasures. */
-    public synchronized Page page(long after, int limit) {
-        List<ErasureSpan> spans = record.spans(after, last, limit);
-        boolean isFull = spans.stream().mapToInt(span -> span.erasures().size()).sum() >= limit;
-        long through = isFull ? spans.getLast().instance() : Math.max(after, last);
-        return new Page(spans, record.gaps(after, through), through, last, record.inheritedCount());
+    /**
+     * Returns the part after an instance, up to the instance at which it has so many erasures. The page has every
+     * erasure that its own gaps do not name.
+     */
+    public Page page(long after, int limit) throws IOException {
+        Page page = read(after, Long.MAX_VALUE, limit);
+        return page != null ? page : require(read(after, Long.MAX_VALUE, limit));
+    }
+
+    private static Page require(@Nullable Page page) throws IOException {
+        if (page == null) {
+            throw new IOException("the record of erasures is damaged, and is being filled again");
+        }
+        return page;
+    }
+
+    /** Returns null if it has found damage. */
+    private @Nullable Page read(long after, long through, int limit) throws IOException {
+        synchronized (disk) {
+            SpanPage page;
+            Page rest;
+            synchronized (this) {
+                page = new SpanPage(after, Math.min(through, last), limit);
+                record.offerTo(page);
+                rest = new Page(List.of(), record.gaps(after, last), Math.max(after, last), last,
+                        record.inheritedCount());
+            }
+            if (index != null && !index.offerTo(page)) {
+                onDamage(index.file());
+                return null;
+            }
+            List<ErasureSpan> spans = page.spans();
+            long end = page.isFull() ? spans.getLast().instance() : rest.through;
+            return new Page(spans, rest.gaps.stream().filter(gap -> gap.after() < end).toList(), end, rest.last,
+                    rest.inherited);
+        }
     }
 
     /** Returns the first erasures of former logs that the log has yet to repeat. */
@@ -127,31 +179,80 @@ public final class KeptErasures {
         return record.inherited(limit);
     }
 
+    /** Reads the whole file, makes gaps of what it has lost, and returns its length in bytes. */
+    public long check() throws IOException {
+        ErasureIndex checked;
+        List<ErasureIndex.Block> blocks;
+        synchronized (disk) {
+            checked = index;
+            if (checked == null) {
+                return 0;
+            }
+            blocks = checked.blocks();
+        }
+        for (ErasureIndex.Block block : blocks) {
+            synchronized (disk) {
+                // Whoever has replaced the index meanwhile has read the whole file.
+                if (checked.equals(index) && !checked.read(block, line -> {})) {
+                    onDamage(checked.file());
+                    save();
+                }
+            }
+        }
+        return blocks.isEmpty() ? 0 : blocks.getLast().end();
+    }
+
+    private void onDamage(ErasureFile file) throws IOException {
+        needsRewrite = true;
+        load(file);
+    }
+
+    /** Indexes the file anew. What it has lost becomes a gap. */
+    private void load(ErasureFile file) throws IOException {
+        ErasureRecord stored = new ErasureRecord();
+        index = new ErasureIndex(file, stored);
+        boolean hasLost;
+        synchronized (this) {
+            List<ErasureRecord.Gap> before = gaps();
+            record.coverOnly(stored);
+            hasLost = !gaps().equals(before);
+        }
+        if (hasLost) {
+            logger.warn("{} has lost erasures. The learner takes them from its log or from other learners",
+                    file.path());
+            onGap.run();
+        }
+    }
+
     /** Makes the record durable. A log without erasures gets no file. */
     public void save() throws IOException {
-        synchronized (saving) {
+        synchronized (disk) {
+            if (index == null) {
+                return;
+            }
             LogId named;
-            boolean appends;
             List<ErasureSpan> spans;
             List<LogEntry.Erasure> inherited;
+            boolean appends = !needsRewrite && index.endsWithFile();
             synchronized (this) {
                 named = log;
-                appends = isAppendable;
-                spans = appends ? List.copyOf(unsaved) : record.spans();
+                appends &= named.equals(index.file().log());
+                spans = record.held();
                 inherited = appends ? List.of() : record.inherited();
-                if (directory == null || (spans.isEmpty() && inherited.isEmpty())) {
+                if (appends ? spans.isEmpty() : record.isEmpty()) {
                     return;
                 }
-                unsaved.clear();
-                isAppendable = false;
             }
+            needsRewrite = true;
             if (appends) {
-                ErasureFile.append(directory, spans);
+                index.append(spans);
             } else {
-                ErasureFile.write(directory, named, inherited, spans);
+                index.file().rewrite(named, inherited, spans);
+                load(new ErasureFile(index.file().path(), named, ErasureFile.ALL));
             }
+            needsRewrite = false;
             synchronized (this) {
-                isAppendable = named.equals(log);
+                spans.forEach(record::release);
             }
         }
     }

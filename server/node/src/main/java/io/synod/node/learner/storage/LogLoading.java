@@ -39,7 +39,7 @@ final class LogLoading {
                 + " needs it", loaded.logId(), last, loaded.last(), aside);
         ErasureRecord erasures = ErasureFile.continued(path, engine, loaded, former);
         if (erasures.inheritedCount() > 0) {
-            ErasureFile.write(path, former.log(), erasures.inherited(), erasures.spans());
+            ErasureFile.of(path, former.log(), former).rewrite(former.log(), erasures.inherited(), List.of());
         }
         engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));
         return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), last,
