@@ -126,7 +126,8 @@ class KeptErasuresTests {
                 KeptErasures.Page page = record.page(0, 9);
 
                 assertThat(LongStream.concat(page.spans().stream().mapToLong(ErasureSpan::instance),
-                        page.gaps().stream().flatMapToLong(gap -> LongStream.range(gap.after() + 1, gap.through() + 1))))
+                        page.gaps().stream()
+                                .flatMapToLong(gap -> LongStream.range(gap.after() + 1, gap.through() + 1))))
                         .containsExactlyInAnyOrder(1L, 2L, 3L);
                 filled(record);
                 assertWhole(open(directory, 3), 3, 9);
