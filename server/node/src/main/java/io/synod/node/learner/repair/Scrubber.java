@@ -127,7 +127,8 @@ public final class Scrubber implements Need {
         if (!now.isRunning() || scheduler.nanoTime() - notedNanos >= NOTE_NANOS) {
             notedNanos = scheduler.nanoTime();
             CheckedLines.write(note,
-                    Stream.of(now.next(), now.through(), now.passes(), now.endedMillis()).map(String::valueOf).toList());
+                    Stream.of(now.next(), now.through(), now.passes(), now.endedMillis()).map(String::valueOf)
+                            .toList());
         }
         return true;
     }

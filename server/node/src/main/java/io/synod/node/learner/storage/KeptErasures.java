@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a learner's {@link ErasureRecord} in step with its log, and in its {@link ErasureFile} (rule E10). The heap
- * has only the spans that are not saved yet. A learner without a disk keeps the newest spans, and has a gap before them.
+ * has only the spans that are not saved yet. A learner without a disk keeps the newest, and has a gap before them.
  *
  * <p>Only the methods that throw {@link IOException} wait for the disk, and they hold up no other. Thread-safe.
  */

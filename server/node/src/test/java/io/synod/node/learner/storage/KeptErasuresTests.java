@@ -186,6 +186,7 @@ class KeptErasuresTests {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void e10MillionsOfErasuresNeedOnlyASmallHeap() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx32m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Millions.class.getName(),
