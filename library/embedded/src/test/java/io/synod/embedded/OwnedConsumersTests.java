@@ -345,8 +345,10 @@ class OwnedConsumersTests {
         claim.move(null);
         assertThat(consumer.position()).isNull();
         claim.move(a);
-        Append<String> forwards = Append.<String>empty().moving(name, a, a.next());
+        Append<String> forwards = Append.<String>empty().moving(name, a, new Position(a.log(), a.instance() + 1, 0));
         assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(forwards)::join)
+                .hasCauseInstanceOf(ConflictException.class).hasMessageContaining("has an owner");
+        assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(Append.of("result").moving(name, a, a.next()))::join)
                 .hasCauseInstanceOf(ConflictException.class).hasMessageContaining("has an owner");
 
         consumer.reset(a.next());
@@ -375,6 +377,100 @@ class OwnedConsumersTests {
         assertThat(claim.isHeld()).isFalse();
     }
 
+    private Append<String> withFifteenMoves(StreamEntry<String> entry) {
+        Append<String> result = Append.of(entry.value()).to(name + "-results");
+        for (int i = 0; i < 15; i++) {
+            result = result.moving(name + entry.value() + i, null, entry.position());
+        }
+        return result;
+    }
+
+    @Test
+    void resultsWithFifteenMovesAreWrittenOnceAndTheNextValueHasAnOwnerAgain() {
+        Position a = append("a");
+        append("b");
+        Synod synod = connect(Way.EMBEDDED);
+        LogConsumer<String> consumer = consumer(synod);
+        List<Long> epochs = new ArrayList<>();
+        consumer.process(entry -> {
+            epochs.add(consumer.epoch());
+            if (entry.value().equals("b")) {
+                consumer.close();
+            }
+            return epochs.size() == 1 ? withFifteenMoves(entry).ifUnchanged(name, a) : withFifteenMoves(entry);
+        });
+
+        assertThat(synod.log(Codec.TEXT).stream(name + "-results").read().values()).containsExactly("a", "b");
+        assertThat(epochs).hasSize(3);
+        assertThat(epochs.getLast()).isGreaterThan(epochs.getFirst());
+    }
+
+    @Test
+    void aResultWithFifteenMovesIsNotWrittenAfterAReset() {
+        Position a = append("a");
+        Synod synod = connect(Way.EMBEDDED);
+        LogConsumer<String> consumer = consumer(synod);
+        consumer.reset(a);
+        assertThatThrownBy(() -> consumer.process(entry -> {
+            consumer.reset(a);
+            return withFifteenMoves(entry);
+        })).isInstanceOf(ConflictException.class).hasMessageContaining("after a reset");
+
+        assertThat(synod.log(Codec.TEXT).stream(name + "-results").read().values()).isEmpty();
+    }
+
+    @Test
+    void aSingleNodeWaitsForNoOwnerOfAFormerRunButForThoseOfItsOwn(@TempDir Path own) {
+        CompletableFuture<Boolean> returns = new CompletableFuture<>();
+        open.add(() -> returns.complete(true));
+        // A handler that outlasts the closing leaves its lease behind, as a killed process does.
+        try (Synod former = EmbeddedSynod.open(own)) {
+            former.log(Codec.TEXT).append(Append.of("a").to(name)).join();
+            new Instance(consumer(former).lease(Duration.ofHours(1)), returns::join).awaitValues(SOON, "a");
+        }
+        Synod next = kept(EmbeddedSynod.open(own));
+        new Instance(consumer(next)).awaitValues(SOON, "a");
+
+        Instance standby = new Instance(consumer(next));
+        await().during(SECOND).until(() -> standby.consumer.epoch() == 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMoveForwardsPassesTheValueAtWhichTheOwnerHangsUnreported(Way way) {
+        Position a = append("a");
+        LogConsumer<String> consumer = consumer(connect(Way.EMBEDDED));
+        consumer.reset(a);
+        CompletableFuture<Boolean> returns = new CompletableFuture<>();
+        Instance hung = new Instance(consumer, returns::join);
+        hung.awaitValues(SOON, "a");
+
+        assertThat(connect(way).log(Codec.TEXT).append(Append.<String>empty().moving(name, a, a.next())))
+                .succeedsWithin(SOON);
+        returns.complete(true);
+        hung.awaitFailure(ConflictException.class, "is at " + a.next());
+    }
+
+    @Test
+    void neitherAMereQuestionNorAnAppendThatFailsAnywayEndsAStuckOwnersEpoch() throws Exception {
+        Position a = append("a");
+        ConsumerClaim<String> claim = kept(consumer(connect(Way.EMBEDDED)).claim());
+        claim.failed(claim.follow(null).pollEntry(SOON), new IllegalStateException(), 1);
+        await().until(() -> state().contains("IllegalStateException"));
+        ServiceCalls calls = new ServiceCalls(directory.resolve("reader"), null);
+        open.add(calls::closeClient);
+        AtomicAppend.Move move =
+                new AtomicAppend.Move(name, LogPosition.NOWHERE, new LogPosition(a.instance(), a.index() + 1));
+
+        assertThat(new HttpStreamCalls(calls, new PeerAddress("127.0.0.1", members.httpPort(0)))
+                .check(LogId.parse(a.log()), new AtomicAppend(false, List.of(), List.of(move), List.of())).fences())
+                .containsExactly(claim.epoch());
+        Append<String> doomed = Append.<String>empty().moving(name, null, a.next()).moving(name + "-none", a, null);
+        assertThatThrownBy(members.synod(0).log(Codec.TEXT).append(doomed)::join)
+                .hasCauseInstanceOf(ConflictException.class);
+        claim.move(a);
+    }
+
     @Test
     void aLimitedTokenClaimsOnlyWhatItMayWrite() {
         assertThatThrownBy(connect(Way.URL).log(Codec.TEXT).consumer("bank")::claim)
@@ -387,8 +483,7 @@ class OwnedConsumersTests {
         Instance unowned = new Instance(consumer(byUdp("reader")));
         unowned.awaitValues(SOON, "a");
         assertThat(unowned.consumer.epoch()).isZero();
-        kept(consumer(connect(Way.EMBEDDED)).claim());
-        append("b");
+        kept(consumer(connect(Way.EMBEDDED)).claim()).move(append("b").next());
         unowned.awaitFailure(ConflictException.class, "owned by another process");
     }
 

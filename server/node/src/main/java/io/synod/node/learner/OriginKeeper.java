@@ -33,7 +33,6 @@ final class OriginKeeper implements AutoCloseable {
     private final StreamOrigins origins;
     /** Is null for a learner in memory, whose origins note each instance at its delivery. */
     private final @Nullable OriginsFile file;
-    
     private final Scheduler scheduler;
 
     /** The last instance that retention wants to drop. */
@@ -176,7 +175,6 @@ final class OriginKeeper implements AutoCloseable {
             closed = true;
             running = thread;
         }
-        
         if (running != null) {
             running.awaitEnd();
         }

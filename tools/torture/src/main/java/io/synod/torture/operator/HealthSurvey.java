@@ -41,7 +41,6 @@ record HealthSurvey(ClusterState state) {
         if (!victim.type().hosts(RoleType.LEARNER)) {
             return "";
         }
-        
         boolean covered = state.report().takesValues() && state.with(RoleType.LEARNER).stream()
                 .anyMatch(other -> !other.name().equals(victim) && holdsAllTrimmed(other));
         return covered ? "" : "no other learner is known to hold what the acceptors have trimmed";
