@@ -44,6 +44,7 @@ class MockLog:
         self.changed = threading.Condition()
         self.id = FIRST_LOG
         self.first = 1
+        self.read_refusals: list[Json] = []
         self.knows_losses = True
         """A host up to 0.4.0 does not say what a single stream has lost."""
         self.last = 1
@@ -152,6 +153,8 @@ class MockLog:
     def page(self, query: dict[str, list[str]], frozen_at: int | None) -> Json:
         """A page has three values at most, so that a short read has several."""
         with self.changed:
+            if self.read_refusals:
+                return self.read_refusals.pop()
             start, is_complete = self._start(query["from"][0].replace("latest", f"{(frozen_at or self.last) + 1}:0"))
             if self._is_other(query.get("log", [self.id])[0], start):
                 return {"problem": "other-log"}

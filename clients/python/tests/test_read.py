@@ -60,6 +60,15 @@ def test_what_retention_has_cut_is_an_error_unless_the_rest_is_asked_for(log: sy
     assert stream.read("earliest").values == [2]
 
 
+def test_a_read_outlasts_learners_that_lack_a_part_and_names_a_lost_part(log: synod.Log[int], stored: MockLog) -> None:
+    log.append(1)
+    stored.read_refusals = [{"problem": problem, "elsewhere": True} for problem in ["damaged", *["gone"] * 4]]
+    assert log.stream().read().values == [1]
+    stored.read_refusals = [{"problem": "damaged", "lost": True, "detail": "4 to 6"}] * 4
+    with pytest.raises(synod.LogGoneError, match="4 to 6"):
+        next(log.stream().follow())
+
+
 def test_a_read_says_what_its_own_streams_have_lost(log: synod.Log[int], stored: MockLog) -> None:
     log.append(1, streams="old")
     log.append(2, streams=["user", "seat"])

@@ -108,7 +108,8 @@ export class ConsumerCalls {
 
   async #find(end: 'earliest' | 'latest', limits: Limits): Promise<Position> {
     interface Ends { logId: string; firstInstance: number; lastInstance: number }
-    const query = new URLSearchParams([['from', 'latest'], ...this.streams.map((stream) => ['stream', stream])]);
+    const query = new URLSearchParams([['from', end], ...this.streams.map((stream) => ['stream', stream])]);
+    query.set('limit', '1');
     const page = await this.cluster.call('read', limits,
       (origin, abort) => this.cluster.getConfirmed<Ends>(origin, `/api/values?${query.toString()}`, abort));
     return Position.of(page.logId, end === 'earliest' ? page.firstInstance : page.lastInstance + 1, 0);

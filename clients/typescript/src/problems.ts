@@ -54,6 +54,10 @@ export interface Problem {
   readonly detail?: string;
   readonly logId?: string;
   readonly fenced?: boolean;
+  /** Another learner may have the part of the log that this one lacks. */
+  readonly elsewhere?: boolean;
+  /** No learner has the damaged part of the log. */
+  readonly lost?: boolean;
   readonly conflicts?: readonly {
     stream?: string;
     consumer?: string;
@@ -76,7 +80,9 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
     case 'not-upgraded':
       return new NotUpgradedError(message);
     case 'gone':
-      return new LogGoneError(message);
+      return problem.elsewhere ? new Failure('busy', message) : new LogGoneError(message);
+    case 'damaged':
+      return problem.lost ? new LogGoneError(message) : new Failure('busy', message);
     case 'other-log':
       return new OtherLogError(message);
     case 'no-token': case 'wrong-token': case 'too-many-tries':
@@ -92,7 +98,7 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
     case 'not-found': case 'method-not-allowed': case 'no-store':
       return new Failure('absent', message);
     case 'overloaded': case 'not-submitted': case 'no-quorum': case 'stopped': case 'doubted': case 'unavailable':
-    case 'not-delivered': case 'no-room': case 'damaged': case 'wrong-ticket':
+    case 'not-delivered': case 'no-room': case 'wrong-ticket':
       return new Failure('busy', message);
     default:
       return new Failure('lost', message);

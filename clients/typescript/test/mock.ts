@@ -129,6 +129,8 @@ export class MockHost {
   /** A host up to 0.4.0 does not say what a single stream has lost. */
   knowsLosses = true;
   first = 1;
+  /** The next reads of values are refused with these problems. */
+  readRefusals: Refusal[] = [];
   pageValues = 1000;
   /** Takes the place of the log's answer to an append; undefined sends no answer. */
   onAppend: (write: () => Place | Refusal, append: Append) => object | undefined = (write) => write();
@@ -214,6 +216,7 @@ export class MockHost {
       const call = body === '' ? { name: searchParams.get('name') ?? '' } : JSON.parse(body) as OwnerCall;
       return this.cutOffAt === undefined ? this.log.owners.answer(pathname.split('/')[3] ?? '', call) : undefined;
     }
+    if (pathname === '/api/values' && this.readRefusals.length > 0) return this.readRefusals.shift();
     const isAsked = searchParams.has('linearizable');
     const words = [pathname.replace('/api/', ''), searchParams.get('from'), isAsked && 'linearizable'];
     if (request.method === 'GET') this.reads.push(words.filter(Boolean).join(' '));

@@ -70,6 +70,16 @@ test('a read fails where retention has cut at all learners, unless it asks for w
   assert.deepEqual((await stream.read({ from: 'earliest' })).values, [1, 2]);
 });
 
+test('a read outlasts learners that lack a part of the log, and names a part that is lost', async (t) => {
+  const { mock, a, b, open } = await mockCluster(t);
+  const stream = (await open()).stream();
+  mock.add(1);
+  a.readRefusals = b.readRefusals = ['gone', 'damaged', 'unavailable'].map((problem) => ({ problem, elsewhere: true }));
+  assert.deepEqual((await stream.read()).values, [1]);
+  a.readRefusals = b.readRefusals = range(2).map(() => ({ problem: 'damaged', lost: true, detail: '4 to 6' }));
+  await assert.rejects(collect(stream.follow(), []), { name: 'LogGoneError', message: '4 to 6' });
+});
+
 test('a read says what its own streams have lost, and an older host what the log has lost', async (t) => {
   const { mock, a, b, open } = await mockCluster(t);
   const log = await open();

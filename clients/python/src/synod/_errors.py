@@ -36,7 +36,7 @@ class FencedError(ConflictError):
 
 
 class LogGoneError(SynodError):
-    """Retention has dropped a part of the log that the call needs."""
+    """Retention has dropped a part of the log that the call needs, or that part is lost at every learner."""
 
 
 class OtherLogError(SynodError):
@@ -126,7 +126,11 @@ _ERRORS: dict[str, Callable[[str], SynodError]] = {
 def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError:
     """Returns the error for a problem's type, given the members of a problem document or of an outcome."""
     message = f"{members['detail']} ({problem})" if "detail" in members else problem
-    if problem not in _ERRORS:
+    if problem == "damaged" and members.get("lost"):
+        lost = LogGoneError(message)
+        lost.problem = problem
+        return lost
+    if problem not in _ERRORS or members.get("elsewhere"):
         return HostError(message, is_lasting=problem == "no-store", is_refusal=problem in _PASSING_REFUSALS)
     error = _ERRORS["fenced" if members.get("fenced") else problem](message)
     error.problem = problem

@@ -107,7 +107,7 @@ class Reader:
         """Returns the earliest position that is retained."""
 
         async def attempt(host: str) -> Position:
-            page, _ = await self._get_confirmed(host, "/api/values", self._query("latest"))
+            page, _ = await self._get_confirmed(host, "/api/values", self._query("earliest") | {"limit": 1})
             return Position(page["logId"], page["firstInstance"], 0)
 
         return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)

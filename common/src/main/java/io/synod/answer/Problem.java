@@ -18,9 +18,14 @@ public record Problem(ProblemType type, String title, int status, @Nullable Stri
         @JsonDoc("conflict: the log that the positions are of") @Nullable String logId,
         @JsonDoc("conflict: every condition that failed") @Nullable List<Conflict> conflicts,
         @JsonDoc("conflict: true if a move lacks the epoch of its consumer's owner") @Nullable Boolean fenced,
-        @JsonDoc("gone: the first instance that is retained") @Nullable Long firstInstance,
+        @JsonDoc("gone, unavailable, damaged: true if another learner may have the part of the log that this one"
+ + " lacks") @Nullable Boolean elsewhere,
+@JsonDoc("gone, unavailable: the first instance that this learner retains") @Nullable Long firstInstance,
         @JsonDoc(value = "gone: the instance of the newest checkpoint", optional = true) @Nullable Long checkpoint,
         @JsonDoc("damaged: the instance") @Nullable Long damagedInstance,
+@JsonDoc("damaged: the first instance of the unreadable range") @Nullable Long damagedFrom,
+@JsonDoc("damaged: the instance after that range") @Nullable Long continuesAt,
+@JsonDoc("damaged: true if no learner has that range") @Nullable Boolean lost,
         @JsonDoc("cannot-rejoin: how the acceptor stands") AcceptorBeacon.@Nullable Status acceptorStatus,
         @JsonDoc("cannot-rejoin: what an operator must do") @Nullable RejoinRemedy remedy,
         @JsonDoc("trim-blocked: the learners that do not hold the instance") @Nullable List<Integer> blocking,
@@ -30,4 +35,8 @@ public record Problem(ProblemType type, String title, int status, @Nullable Stri
         @JsonDoc("trim-blocked, no-quorum: the learners that acceptors do not"
                 + " wait for") @Nullable List<Integer> excluded,
         @JsonDoc("trim-blocked, no-quorum: the learners that were to be excluded and have not been silent for long"
-                + " enough, with the acceptors that say so") @Nullable List<TrimOutcome.NotExcluded> notExcluded) {}
+                + " enough, with the acceptors that say so") @Nullable List<TrimOutcome.NotExcluded> notExcluded) {
+
+    /** A detail has these words if a range is lost. They are fixed, since a close frame has no members. */
+    public static final String LOST = "lost at every learner";
+}

@@ -1,8 +1,8 @@
 package io.synod;
 
 /**
- * Thrown when the values at a position can no longer be read. Either retention has dropped them, or the position
- * belongs to a log other than the cluster's current log.
+ * Thrown when the values at a position can no longer be read. Retention has dropped them, or they are lost at every
+ * learner, or the position belongs to a log other than the cluster's current log.
  */
 public final class LogGoneException extends SynodException {
 

@@ -18,6 +18,7 @@ import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -32,7 +33,7 @@ final class ConsumerAdmin {
     private static final Duration PAUSE = Duration.ofMillis(300);
 
     private final ClusterAccess access;
-    private final JsonCalls learner;
+    private JsonCalls learner;
 
     ConsumerAdmin(ClusterAccess access) {
         this.access = access;
@@ -193,7 +194,23 @@ final class ConsumerAdmin {
         }
     }
 
-    private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
+    /** Turns to another learner if this one lacks a part of the log that the cluster keeps. */
+private JsonCalls.Answer askWhereKept(String path) {
+JsonCalls.Answer answer = ask(path);
+for (JsonCalls other : isElsewhere(answer) ? access.answeringLearners() : List.<JsonCalls>of()) {
+if (isElsewhere(answer) && !other.name().equals(learner.name())) {
+learner = other;
+answer = ask(path);
+}
+}
+return isElsewhere(answer) ? requireOk(answer) : answer;
+}
+
+private static boolean isElsewhere(JsonCalls.Answer answer) {
+return answer.body().has("elsewhere");
+}
+
+private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     learner.name() + " runs a version without consumers: upgrade all servers");
@@ -208,7 +225,7 @@ final class ConsumerAdmin {
     /** A learner resolves the words and the time, and refuses what it has not retained. */
     private LogPosition placeOf(String text) {
         JsonCalls.Answer answer =
-                ask("/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
+                askWhereKept("/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
         if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
             return placeWithoutReading(text);
         }
@@ -228,6 +245,11 @@ final class ConsumerAdmin {
                     + " 'synod tail --stream NAME --from TIME --limit 1' prints a position to use");
         }
         LogPosition first = LogPosition.atStartOf(LogExtent.at(learner).firstInstance());
+if (first.instance() > 1 && (text.equals("earliest") || StreamClient.place("POSITION", text).isBefore(first))) {
+// Any token may ask for this list, and a learner that lacks the cluster's beginning refuses it.
+var _ = askWhereKept("/api/streams?limit=1");
+first = LogPosition.atStartOf(LogExtent.at(learner).firstInstance());
+}
         LogPosition place = text.equals("earliest") ? first : StreamClient.place("POSITION", text);
         if (place.isBefore(first)) {
             throw new CommandFailure(ExitStatus.GONE, place + " is no longer retained; the log begins at " + first);

@@ -162,7 +162,8 @@ final class LogPrinter implements LogFeed.Consumer {
             return;
         }
         try {
-            if (!source.learner().get(firstValueAt(from), ANSWER_MAX).as(ValuePage.class).complete()) {
+            JsonCalls.Answer answer = source.learner().get(firstValueAt(from), ANSWER_MAX);
+if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
                 tellIncomplete();
             }
         } catch (IOException e) {
@@ -284,7 +285,10 @@ final class LogPrinter implements LogFeed.Consumer {
 
     @Override
     public void disconnected(Disconnection why) {
-        if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
+        if (why.isLoss()) {
+throw new Failure.LogGone(why.reason());
+}
+if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
             return;
         }
         if (!options.follow || source.hasSuccessor()) {
@@ -329,7 +333,7 @@ final class LogPrinter implements LogFeed.Consumer {
             throw new CommandFailure(switch (answer.status()) {
                 case 400 -> ExitStatus.USAGE;
                 case 403 -> ExitStatus.REFUSED;
-                case 410 -> ExitStatus.GONE;
+                case 410 -> answer.body().has("elsewhere") && source.hasSuccessor() ? ExitStatus.FAILED : ExitStatus.GONE;
                 default -> ExitStatus.FAILED;
             }, learner.name() + ": " + answer.problem());
         }

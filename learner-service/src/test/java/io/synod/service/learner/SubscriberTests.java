@@ -239,7 +239,7 @@ class SubscriberTests {
         assertThat(end(subscriber)).isEqualTo(SubscriptionEnd.Kind.DAMAGED);
         InOrder order = inOrder(remote, socket);
         order.verify(remote).sendText(anyString());
-        order.verify(socket).close(new CloseStatus(4_500, "instance 2 is damaged here; another learner has it"));
+        order.verify(socket).close(new CloseStatus(4_500, "instance 2 is damaged here, so ask another learner; the log continues at 3"));
     }
 
     /** Otherwise it would wait in silence, while another learner may have what it waits for. */

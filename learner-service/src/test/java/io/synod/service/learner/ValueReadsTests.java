@@ -444,7 +444,7 @@ class ValueReadsTests {
                     .andExpect(content().contentType("application/problem+json"))
                     .andExpect(jsonPath("$.type").value("urn:synod:problem:damaged"))
                     .andExpect(jsonPath("$.damagedInstance").value(3))
-                    .andExpect(jsonPath("$.detail", containsString("another learner has it")));
+                    .andExpect(jsonPath("$.detail", containsString("ask another learner")));
         }
         damaged.perform(get("/api/values?from=1").header("Accept", "application/x-ndjson"))
                 .andExpect(status().isOk())

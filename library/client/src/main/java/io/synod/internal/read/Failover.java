@@ -211,7 +211,10 @@ public final class Failover<L> {
      * @throws Failure if the learner refuses to be read
      */
     public void onEnded(Disconnection end, List<L> all, String from, long nowNanos) {
-        switch (end.code()) {
+        if (end.isLoss()) {
+throw new Failure.LogGone(end.reason());
+}
+switch (end.code()) {
             case 400, 401, 403, 404 -> throw new Failure("the learner refuses the request to read: " + end.reason());
             case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
                 if (lacking.isEmpty()) {

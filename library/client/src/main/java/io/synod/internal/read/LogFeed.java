@@ -32,6 +32,13 @@ public final class LogFeed implements AutoCloseable {
     private static final byte TIMED_VALUES = 2;
     private static final byte DROPPED = 3;
     private static final int FENCED = 4_412;
+private static final int UNAVAILABLE = 503;
+private static final int LACKING = 4_500;
+
+/** With the pauses between them, so many refusals take several seconds. */
+private static final int REFUSALS_UNTIL_WARNING = 12;
+
+private static final System.Logger logger = System.getLogger(LogFeed.class.getName());
 
     /** Takes the values in their order during a {@link #read}. */
     public interface Consumer {
@@ -104,6 +111,9 @@ public final class LogFeed implements AutoCloseable {
     /** The learner of the newest connection, and whether the feed had others to choose from. */
     private @Nullable LearnerCalls learner;
     private boolean hasOthers;
+
+/** Counts the refusals since the last frame. */
+private long refusals;
     /** When the feed last got further, or got a part of a frame. */
     private long newsNanos = System.nanoTime();
 
@@ -205,6 +215,7 @@ public final class LogFeed implements AutoCloseable {
                 failover.onValues();
             }
             failover.onFrame();
+refusals = 0;
             long formerInstance = instance;
             int formerIndex = index;
             boolean isGiven = give(frame, consumer);
@@ -326,6 +337,9 @@ public final class LogFeed implements AutoCloseable {
         }
         consumer.disconnected(end);
         failover.onEnded(end, learners.all(), from(), System.nanoTime());
+if ((end.code() == UNAVAILABLE || end.code() == LACKING) && ++refusals == REFUSALS_UNTIL_WARNING) {
+logger.log(System.Logger.Level.WARNING, "no learner gives the log from " + from() + " on, and the reader keeps trying: " + end.reason());
+}
     }
 
     private static boolean hasValues(byte kind) {

@@ -217,7 +217,10 @@ public final class LogPages {
                 return page;
             }
             if (outcome instanceof HedgedCalls.Failed(LearnerCalls learner, IOException why)) {
-                Failure next = failureOf(learner, why);
+                if (why instanceof LearnerCalls.NotOpenedException refusal && refusal.end().isLoss()) {
+throw new Failure.LogGone(refusal.end().reason());
+}
+Failure next = failureOf(learner, why);
                 failure = failure == null || next instanceof Failure.LogGone ? next : failure;
             }
         }

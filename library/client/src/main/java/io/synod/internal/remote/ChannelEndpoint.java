@@ -10,6 +10,7 @@ import io.synod.connection.ChannelEndedException;
 import io.synod.connection.ChannelInput;
 import io.synod.connection.ChannelOutput;
 import io.synod.internal.Failure;
+import io.synod.internal.read.learner.Disconnection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -192,7 +193,7 @@ public final class ChannelEndpoint implements Endpoint {
         }
         return request.bodyBytes() == 0 && (reply.status() == HttpURLConnection.HTTP_GONE
                 || OTHER_LOG.equals(problem.type()) || DAMAGED.equals(problem.type()))
-                && connection.onLack(line, request.line(), detail);
+                && !new Disconnection(reply.status(), detail).isLoss() && connection.onLack(line, request.line(), detail);
     }
 
     @Override

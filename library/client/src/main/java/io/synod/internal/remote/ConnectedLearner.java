@@ -113,7 +113,7 @@ public final class ConnectedLearner extends CalledLearner {
                 return channel.take(nanos);
             } catch (ChannelEndedException e) {
                 String why = StreamCalls.why(e);
-                boolean movesOn = LACKS.contains(e.code()) && connection.onLack(line, request, why);
+                boolean movesOn = LACKS.contains(e.code()) && !new Disconnection(e.code(), why).isLoss() && connection.onLack(line, request, why);
                 return new Disconnection(movesOn ? Disconnection.BROKEN : e.code(), why);
             }
         }

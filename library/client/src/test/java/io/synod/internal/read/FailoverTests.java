@@ -28,6 +28,16 @@ class FailoverTests {
     }
 
     @Test
+void aHoleAtEachLearnerIsWaitedOutButALostRangeEndsTheReadByName() {
+for (int minutes = 0; minutes < 4; minutes++) {
+failover.onEnded(new Disconnection(4_500, "instance 4 is damaged here"), ALL, "4:0", minutes * MINUTE);
+}
+String loss = "instances 4 to 6 are lost at every learner; the log continues at 7";
+assertThatThrownBy(() -> failover.onEnded(new Disconnection(4_500, loss), ALL, "4:0", 0))
+.isInstanceOf(Failure.LogGone.class).hasMessage(loss);
+}
+
+@Test
     void aReaderBeginsWithALearnerOfTheClientsLogAndThenFollowsRecoveries() {
         failover.prefer(PRESENT, FORMER);
         assertThat(passesOver(LogId.UNKNOWN)).isFalse();

@@ -24,6 +24,7 @@ final class EmbeddedReplica implements AutoCloseable {
     private final ServerNode node;
     private final ServiceCalls calls;
     private final Subscribers subscribers;
+private final FullerPeers fullerPeers;
     private final @Nullable HttpPort port;
     private volatile @Nullable PeriodicTask growth;
     private volatile boolean closed;
@@ -32,6 +33,7 @@ final class EmbeddedReplica implements AutoCloseable {
         this.node = node;
         this.calls = calls;
         this.port = port;
+this.fullerPeers = new FullerPeers(node.learner(), calls);
         DeliveredLog log = node.learner().log();
         this.subscribers = new Subscribers(log, new LogWatch(log),
                 node.core().description().properties().get(SUBSCRIBERS_MAX), ReaderBudget.ofEmbeddedMember());
@@ -72,7 +74,11 @@ final class EmbeddedReplica implements AutoCloseable {
         return subscribers;
     }
 
-    boolean isClosed() {
+    FullerPeers fullerPeers() {
+return fullerPeers;
+}
+
+boolean isClosed() {
         return closed;
     }
 

@@ -42,20 +42,16 @@ final class InProcessConsumers {
 
     private static LogPosition targetOf(LearnerPart learner, ConsumerAction.Reset reset) throws InterruptedException {
         new StreamChecks(learner).awaitPresent();
-        LogPosition first = LogPosition.atStartOf(learner.log().first());
         LogPosition end = LogPosition.atStartOf(learner.log().last() + 1);
         LogPosition to = reset.to();
         if (to.isNowhere()) {
-            return first;
+            return learner.log().cluster().keptPosition(to);
         }
         ReadProblems.requireSameLog(learner.log(), reset.log().toString(), to);
-        if (to.isBefore(first)) {
-            throw ProblemException.gone(to + " is no longer retained; the log begins at " + first);
-        }
         if (end.isBefore(to)) {
             throw ProblemException.badRequest(
                     "the position " + to + " lies beyond the end of the log, which is " + end);
         }
-        return to;
+        return learner.log().cluster().keptPosition(to);
     }
 }

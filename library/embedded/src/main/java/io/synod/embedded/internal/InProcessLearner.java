@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,16 +59,34 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     @Override
-    public Subscription subscribe(Map<String, String> query) throws IOException {
+    public Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
+return open(query, true);
+}
+
+/** A copy whose position is gone here continues at a checkpoint of this member. */
+@Override
+public Subscription subscribeTo(String object, Map<String, String> query) throws IOException, InterruptedException {
+return open(query, false);
+}
+
+private Subscription open(Map<String, String> query, boolean mayAskPeers) throws IOException, InterruptedException {
         EmbeddedReplica replica = replicas.get();
         if (replica == null) {
             throw new NotOpenedException(new Disconnection(Disconnection.BROKEN, name + " cannot be reached"));
         }
-        try {
-            return InProcessSubscription.open(replica, parametersOf(query), () -> replica.equals(replicas.get()));
-        } catch (ProblemException e) {
-            throw refusal(e);
-        }
+        FullerPeers peers = replica.fullerPeers();
+BooleanSupplier isPresent = () -> replica.equals(replicas.get());
+BooleanSupplier isRunning = () -> isPresent.getAsBoolean() && !replica.isClosed();
+try {
+Subscription theirs = mayAskPeers && peers.areNeededFor(query) ? peers.subscribe(query, isRunning) : null;
+return theirs != null ? theirs : InProcessSubscription.open(replica, parametersOf(query), isPresent);
+} catch (ProblemException e) {
+Subscription theirs = e.isElsewhere() ? peers.subscribe(query, isRunning) : null;
+if (theirs == null) {
+throw refusal(e);
+}
+return theirs;
+}
     }
 
     private NotOpenedException refusal(ProblemException problem) {
@@ -83,8 +102,8 @@ final class InProcessLearner implements LearnerCalls {
 
     @Override
     public byte[] page(Map<String, String> query) throws IOException, InterruptedException {
-        return read(learner -> {
-            BinaryPages pages = new BinaryPages(learner.log(), new StreamChecks(learner));
+        return readAnywhere(peer -> peer.page(query), learner -> {
+BinaryPages pages = new BinaryPages(learner.log(), new StreamChecks(learner));
             return query.containsKey(SEEN) ? pages.localPage(parametersOf(query))
                     : pages.page(parametersOf(query), false);
         });
@@ -92,8 +111,23 @@ final class InProcessLearner implements LearnerCalls {
 
     @Override
     public StreamListing listStreams(Map<String, String> query) throws IOException, InterruptedException {
-        return read(learner -> StreamPages.listing(learner, parametersOf(query)));
-    }
+        return readAnywhere(peer -> peer.listStreams(query), learner -> StreamPages.listing(learner, parametersOf(query)));
+}
+
+private <R> R readAnywhere(HedgedCalls.Call<LearnerCalls, R> atPeer, HedgedCalls.Call<LearnerPart, R> here) throws IOException, InterruptedException {
+return read(learner -> {
+try {
+return here.at(learner);
+} catch (ProblemException e) {
+EmbeddedReplica replica = replicas.get();
+R theirs = replica != null && e.isElsewhere() ? replica.fullerPeers().read(atPeer) : null;
+if (theirs == null) {
+throw e;
+}
+return theirs;
+}
+});
+}
 
     /** The application owns its member's files, so it needs no token, and there is no caller to audit. */
     @Override

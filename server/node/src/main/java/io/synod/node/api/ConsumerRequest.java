@@ -133,14 +133,9 @@ record ConsumerRequest(Request request, LearnerPart learner) {
         }
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
-        LogPosition position =
-                new ReadParameters(Map.of("from", new String[] {text}), "from").start(log, text).position();
+        LogPosition position = text.equals("earliest") ? log.cluster().keptPosition(LogPosition.NOWHERE)
+: new ReadParameters(Map.of("from", new String[] {text}), "from").start(log, text).position();
         ReadProblems.requireSameLog(log, request.find("log"), position);
-        long first = log.first();
-        if (position.instance() < first) {
-            throw ProblemException.gone(position + " is no longer retained; the log begins at " + first + ":0")
-                    .with("firstInstance", first);
-        }
-        return withinTheLog(position);
+        return withinTheLog(log.cluster().keptPosition(position));
     }
 }

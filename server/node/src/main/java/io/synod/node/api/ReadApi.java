@@ -71,7 +71,8 @@ public final class ReadApi {
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
                             + " (2026-12-24T18:00:00Z), earliest or latest. By default earliest, with"
-                            + " follow=true or order=newest latest.")
+                            + " follow=true or order=newest latest. A page without it begins with what this learner"
++ " holds, even if the cluster keeps more.")
                     .with("pattern", FROM_PATTERN).example("42:7"))
             .parameter(STREAM)
             .parameter(text(QUERY, "order",
@@ -119,12 +120,11 @@ public final class ReadApi {
             .withMembers("{'firstInstance':5,'checkpoint':null}")
             .problem(429, "The memory for readers is used up, or too many subscribers are connected",
                     ReaderBudget.REFUSAL, OVERLOADED)
-            .problem(500, "This learner cannot read what it stored at the position any more; another has it",
-                    "what this learner stored of instance 42 is damaged; another learner has it, and the log"
-                            + " continues here after the damage",
-                    DAMAGED)
-            .withMembers("{'damagedInstance':42}")
-            .problem(503, "A linearizable page got no position, as at GET /api/position. Ask another learner.",
+            .problem(500, "This learner cannot read what it stored at the position any more",
+                    "instances 42 to 44 are lost at every learner; the log continues at 45", DAMAGED)
+.withMembers("{'damagedInstance':42,'damagedFrom':42,'continuesAt':45,'lost':true}")
+            .problem(503, "A linearizable page got no position, as at GET /api/position; or the read needs the"
++ " beginning, and this learner holds less than the cluster. Ask another learner.",
                     "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .handledBy(served -> new ValueReads(served.learner().log(), served.learner().readIndexes()::await,
@@ -164,8 +164,8 @@ public final class ReadApi {
             .problem(409, "Another log, or the epoch has ended",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 0000000000000001",
                     OTHER_LOG, FENCED)
-            .problem(503, "As many are connected as may be",
-                    "there are 4096 subscribers, and no more are taken (paxos.learner.subscribers-max)", OVERLOADED);
+            .problem(503, "As many are connected as may be, or this learner lacks the cluster's beginning",
+                    "there are 4096 subscribers, and no more are taken (paxos.learner.subscribers-max)", OVERLOADED, UNAVAILABLE);
 
     static final Call POSITION = new Call("GET", "/api/position", "readPosition",
             "Ask for a position to read at")
@@ -212,14 +212,13 @@ public final class ReadApi {
                                     + "'complete':true}"))
             .problem(400, "A parameter is wrong, or not known", "limit is '0'; must be between 1 and 1000",
                     BAD_REQUEST)
-            .problem(500, "This learner cannot read an instance, so it does not know all streams; another has it",
-                    "what this learner stored of instance 42 is damaged; another learner has it, and the log"
-                            + " continues here after the damage",
-                    DAMAGED)
-            .withMembers("{'damagedInstance':42}")
+            .problem(500, "This learner cannot read an instance, so it does not know all streams",
+                    "instances 42 to 44 are lost at every learner; the log continues at 45", DAMAGED)
+.withMembers("{'damagedInstance':42,'damagedFrom':42,'continuesAt':45,'lost':true}")
             .problem(503,
                     "The index of streams does not cover the log yet, or a linearizable page got no position, as at"
-                            + " GET /api/position. Ask again, or another learner.",
+                            + " GET /api/position, or this learner holds less than the cluster."
++ " Ask again, or another learner.",
                     "the index of streams is being built at this learner, and has reached instance 17 of 42; ask"
                             + " again, or ask another learner",
                     UNAVAILABLE, NO_QUORUM, NOT_DELIVERED, STOPPED)

@@ -9,6 +9,7 @@ import io.synod.connection.Multiplexer;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.answer.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -132,7 +133,14 @@ public final class ChannelExchange implements Exchange {
         return connection;
     }
 
-    @Override
+    /** A library since 0.5.0 moves at once for this type, and for the status 503 it tries until its deadline. */
+@Override
+public ProblemException sendElsewhere(ProblemException refusal) {
+return refusal.type() != ProblemType.UNAVAILABLE ? refusal
+: ProblemException.unavailable(ProblemType.DAMAGED, String.valueOf(refusal.getMessage())).elsewhere();
+}
+
+@Override
     public String host() {
         return handshake.host();
     }

@@ -157,8 +157,8 @@ public final class CallServer {
         }
         if (exchange.status() != 0) {
             throw new IOException("the answer breaks off", refusal);
-        }
-        write(request, refusal);
+}
+write(request, refusal.isElsewhere() ? exchange.sendElsewhere(refusal) : refusal);
     }
 
     private static ProblemException brokenBody() {

@@ -86,6 +86,15 @@ public interface Exchange extends PeerExchange {
      */
     default void abort() {}
 
+    /**
+     * Makes the caller's next attempt likely to reach another learner, and returns the refusal to answer with. A
+     * balancer of TCP chooses anew only for a new connection.
+     */
+    default ProblemException sendElsewhere(ProblemException refusal) {
+        setHeader("Connection", "close");
+        return refusal;
+    }
+
     /** Shortens the time for which a write waits. The guard asks for this if it admits a caller without a token. */
     default void distrust() {}
 }

@@ -60,6 +60,7 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Member;
 import io.synod.repair.RepairSchedule.Subject;
 import io.synod.retention.Holding;
+import io.synod.retention.KeptBeginning;
 import io.synod.retention.LearnerRetention;
 import io.synod.retention.Retention;
 import io.synod.retention.RetentionNote;
@@ -198,6 +199,12 @@ public final class LearnerPart implements RolePart {
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums());
+        compareWithCluster(repairs.holdings(), configuration.reliesOnOtherDisks());
+    }
+
+    private void compareWithCluster(PeerHoldings holdings, boolean reliesOnOtherDisks) {
+        log.cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
+                () -> holdings.census().lost());
     }
 
     /**

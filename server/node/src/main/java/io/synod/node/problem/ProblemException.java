@@ -69,6 +69,16 @@ public final class ProblemException extends RuntimeException {
         return this;
     }
 
+    /** Says that another learner may have the part of the log that this one lacks, and returns this exception. */
+    public ProblemException elsewhere() {
+        return with("elsewhere", true);
+    }
+
+    /** Returns whether {@link #elsewhere} was said. */
+    public boolean isElsewhere() {
+        return properties.containsKey("elsewhere");
+    }
+
     /** The HTTP status to answer with. */
     public int status() {
         return status;

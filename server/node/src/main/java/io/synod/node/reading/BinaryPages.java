@@ -98,7 +98,10 @@ public final class BinaryPages {
             ByteBuffer frame = Objects.requireNonNullElseGet(values.batch.take(),
                     () -> ByteBuffer.allocate(1 + Long.BYTES).putLong(1, log.logId().value()));
             long first = log.first();
-            frame.put(0, new PageLosses(log.origins().mayBeginBefore(start.streams(), first),
+if (backwards) {
+next = log.cluster().continueBackwards(start.streams(), first, next, values.lastTaken());
+}
+            frame.put(0, new PageLosses(values.hasDropped || log.origins().mayBeginBefore(start.streams(), first),
                     start.selection().hasOmittedErased(),
                     mayPassErasure(log, start.earliest() ? null : start.position(), last),
                     log.erasures().hasAnyFrom(Math.min(seen, last) + 1)).toByte());
@@ -115,6 +118,18 @@ public final class BinaryPages {
     private final class Gatherer implements DeliveredLog.ValueConsumer {
 
         final BinaryBatch batch = new BinaryBatch(true);
+boolean hasDropped;
+private long takenInstance;
+private int takenIndex;
+
+@Nullable LogPosition lastTaken() {
+return takenInstance == 0 ? null : new LogPosition(takenInstance, takenIndex);
+}
+
+@Override
+public void dropped() {
+hasDropped = true;
+}
 
         @Override
         public void time(long stamp) {
@@ -123,7 +138,9 @@ public final class BinaryPages {
 
         @Override
         public void accept(long instance, int index, SessionId session, long number, Bytes value) {
-            var unused = batch.add(log.logId(), instance, index, session, number, value);
+            takenInstance = instance;
+takenIndex = index;
+var unused = batch.add(log.logId(), instance, index, session, number, value);
         }
 
         @Override

@@ -107,9 +107,11 @@ public final class ErasureReports {
         LogPosition end = LogPosition.atStartOf(log.last() + 1);
         LogPosition bound = upTo == null ? end : StreamErasures.after(upTo);
         Losses losses = new Losses(name, bound.isBefore(end) ? bound : end);
-        Selection selection = log.select(new StreamFilter(List.of(new StreamFilter.Pattern(name, false))));
+        StreamFilter filter = new StreamFilter(List.of(new StreamFilter.Pattern(name, false)));
+Selection selection = log.select(filter);
         long endNanos = scheduler.nanoTime() + SEARCH_NANOS;
         LogPosition next = LogPosition.atStartOf(Math.max(1, log.first()));
+losses.isComplete = !log.cluster().mayKeepBefore(filter, next.instance());
         while (next.isBefore(losses.before) && scheduler.nanoTime() - endNanos < 0) {
             try {
                 next = log.read(next, VALUES_A_READ, Long.MAX_VALUE, selection, losses);

@@ -7,6 +7,7 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.ReadFence;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.log.SelectionSince;
+import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
@@ -84,16 +85,29 @@ public final class ReadParameters {
         };
     }
 
-    /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
+    /** Returns the start of a page without {@code from}, which shows what this learner itself holds. */
+Start ownStart(DeliveredLog log) {
+StreamFilter streams = filter();
+return new Start(LogPosition.atStartOf(log.first()), true, streams, log.select(streams), true, true);
+}
+
+/** A value without a time may lie on either side of the given time, so reads in both directions include it. */
     private Start startAt(String time, DeliveredLog log, @Nullable StreamFilter streams, Selection selection) {
         TimeGate gate = TimeGate.at(time);
         if (gate == null) {
             throw wrong("from", time, FROM_ALLOWED);
         }
-        long last = log.last();
-        LogTimes.Crossing crossing = log.times().find(gate.sinceMillis());
+        long first = log.first();
+long last = log.last();
+        LogTimes.Crossing crossing;
+try {
+crossing = log.times().find(gate.sinceMillis());
+} catch (RecordDamagedException e) {
+throw ReadProblems.damaged(e);
+}
         long instance = isNewestFirst() ? crossing.end() : crossing.first();
-        return Start.of(log, LogPosition.atStartOf(instance), instance <= log.first(), streams,
+        // The beginning may have moved in either direction during the search.
+return Start.of(log, LogPosition.atStartOf(instance), instance <= Math.max(first, log.first()), streams,
                 crossing.end() > last ? new SelectionSince(selection, gate) : selection);
     }
 
@@ -204,25 +218,28 @@ public final class ReadParameters {
      * @param selection finds the values of those streams
      * @param isComplete false if the read was to begin with values that retention may have dropped when the read was
      *     asked for
+     * @param isLocal whether the earliest value is this learner's, whatever the cluster keeps
      */
     public record Start(LogPosition position, boolean earliest, @Nullable StreamFilter streams, Selection selection,
-            boolean isComplete) {
+            boolean isComplete, boolean isLocal) {
 
         static Start of(DeliveredLog log, LogPosition position, boolean earliest, @Nullable StreamFilter streams,
                 Selection selection) {
             return new Start(position, earliest, streams, selection,
-                    !earliest || !log.origins().mayBeginBefore(streams, position.instance()));
+                    !earliest || log.cluster().admitBeginning(streams, position.instance()), false);
         }
 
         /**
          * Reads from the start on, and tells the consumer if the earliest values are dropped.
          *
          * @throws PositionGoneException if the position is not retained any more
+         * @throws ProblemException if the cluster may keep earlier values than the earliest here
          */
         public LogPosition read(DeliveredLog log, int valuesMax, long bytesMax, DeliveredLog.ValueConsumer consumer) {
             LogPosition from = position;
             while (true) {
-                if (earliest && log.origins().mayBeginBefore(streams, from.instance())) {
+                if (earliest && (isLocal ? log.origins().mayBeginBefore(streams, from.instance())
+: !log.cluster().admitBeginning(streams, from.instance()))) {
                     consumer.dropped();
                 }
                 try {

@@ -1,10 +1,12 @@
 package io.synod.node.reading;
 
+import io.synod.answer.Problem;
 import io.synod.answer.ProblemType;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
@@ -16,16 +18,23 @@ public final class ReadProblems {
 
     public static ProblemException gone(PositionGoneException gone) {
         Long checkpoint = gone.checkpoint();
-        return ProblemException.gone(gone.getMessage()
+        ProblemException problem = ProblemException.gone(gone.getMessage()
                 + (checkpoint == null ? "; there is no checkpoint" : "; the newest checkpoint is at " + checkpoint))
                 .with("firstInstance", gone.firstInstance()).with("checkpoint", checkpoint);
+return gone.isElsewhere() ? problem.elsewhere() : problem;
     }
 
-    public static ProblemException damaged(RecordDamagedException damage) {
-        return new ProblemException(HttpURLConnection.HTTP_INTERNAL_ERROR, ProblemType.DAMAGED,
-                "what this learner stored of instance " + damage.instance()
-                        + " is damaged; another learner has it, and the log continues here after the damage")
-                .with("damagedInstance", damage.instance());
+    /** The detail fits into a close frame. */
+public static ProblemException damaged(RecordDamagedException damage) {
+InstanceRanges.Range hole = damage.hole();
+String range = hole.count() == 1 ? "instance " + hole.first() + " is "
+: "instances " + hole.first() + " to " + hole.last() + " are ";
+ProblemException problem = new ProblemException(HttpURLConnection.HTTP_INTERNAL_ERROR, ProblemType.DAMAGED,
+range + (damage.isLost() ? Problem.LOST : "damaged here, so ask another learner")
++ "; the log continues at " + (hole.last() + 1))
+.with("damagedInstance", damage.instance()).with("damagedFrom", hole.first())
+.with("continuesAt", hole.last() + 1).with("lost", damage.isLost());
+return damage.isLost() ? problem : problem.elsewhere();
     }
 
     /**

@@ -16,6 +16,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
 import java.time.Duration;
@@ -35,7 +36,9 @@ public final class StreamPages {
     /** The library asks other learners while it waits, and asks no learner twice. */
     private static final Duration INDEX_WAIT_OF_LIBRARY = Duration.ofSeconds(10);
 
-    /** One stream of a page. */
+    private static final StreamFilter ANY_STREAM = new StreamFilter(List.of(new StreamFilter.Pattern(Bytes.EMPTY, true)));
+
+/** One stream of a page. */
     @JsonDoc(name = "StreamSummary")
     public record Summary(
             String name,
@@ -81,10 +84,11 @@ public final class StreamPages {
             throws InterruptedException {
         ReadParameters given = new ReadParameters(query, "prefix", "after", "limit", "linearizable");
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
-        StreamList list = list(given, rights, INDEX_WAIT);
+        boolean wasComplete = admit(log);
+StreamList list = list(given, rights, INDEX_WAIT);
         LogId logId = log.logId();
         return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list), logId.toString(),
-                list.lastInstance(), log.first() <= 1, ReadPosition.confirmation(readIndex, logId), log.stopped(),
+                list.lastInstance(), admit(log) && wasComplete, ReadPosition.confirmation(readIndex, logId), log.stopped(),
                 log.paused());
     }
 
@@ -103,16 +107,23 @@ public final class StreamPages {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         try {
-            StreamList list = new StreamPages(log, learner.index())
+            boolean wasComplete = admit(log);
+StreamList list = new StreamPages(log, learner.index())
                     .list(new ReadParameters(query, "prefix", "after", "limit"), rights, INDEX_WAIT_OF_LIBRARY);
             return new StreamListing(log.logId(), list.streams().stream().map(StreamPages::item).toList(),
-                    nextOf(list), log.first() <= 1);
+                    nextOf(list), admit(log) && wasComplete);
         } catch (RecordDamagedException e) {
             throw ReadProblems.damaged(e);
         }
     }
 
-    /** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
+    /** Returns whether a list is complete. It is asked before and after the search, since the beginning moves. */
+private static boolean admit(DeliveredLog log) {
+long first = log.first();
+return log.cluster().admitBeginning(ANY_STREAM, first) && first <= 1;
+}
+
+/** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
     private StreamList list(ReadParameters given, Rights rights, Duration timeout) throws InterruptedException {
         NameRange range = new NameRange(bytesOf(given, "prefix", StreamLimits::prefix),
                 bytesOf(given, "after", name -> StreamLimits.name("stream", name)));

@@ -66,7 +66,7 @@ public final class ValuePages {
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
-        ReadParameters.Start start = given.start(log, backwards ? "latest" : "earliest");
+        ReadParameters.Start start = backwards || given.text("from") != null ? given.start(log, "latest") : given.ownStart(log);
         Reader reader = new Reader(start, given.client(), limit, readIndex);
         ReadProblems.requireSameLog(log, given.log(), start.position());
         ReadFence fence = given.fence(log);
@@ -101,7 +101,7 @@ public final class ValuePages {
                 }
             }
         }
-        return pageOf(reader, next, reader.start.earliest());
+        return pageOf(reader, next, log.first(), !reader.hasDropped);
     }
 
     private ValuePage pageBackwards(Reader reader, ReaderBudget.Hold hold) throws InterruptedException {
@@ -111,12 +111,15 @@ public final class ValuePages {
         for (int reads = 0; reads < READS_MAX && reader.values.isEmpty()
                 && (reads == 0 || !next.equals(first)); reads++) {
             next = LogSearch.readBackwards(log, next, reader.limit, PAGE_BYTES_MAX, reader.start.selection(), reader);
-        }
-        return pageOf(reader, next, next.index() == 0 && next.instance() <= log.first());
-    }
+}
+LogPosition oldest = reader.values.isEmpty() ? null
+: new LogPosition(reader.values.getLast().instance(), reader.values.getLast().index());
+long held = log.first();
+next = log.cluster().continueBackwards(reader.start.streams(), held, next, oldest);
+return pageOf(reader, next, held, LogPosition.atStartOf(held).isBefore(next) || !log.origins().mayBeginBefore(reader.start.streams(), held));
+}
 
-    private ValuePage pageOf(Reader reader, LogPosition next, boolean hasBeginning) {
-        long first = log.first();
+    private ValuePage pageOf(Reader reader, LogPosition next, long first, boolean isComplete) {
         boolean hasErased = reader.start.selection().hasOmittedErased()
                 || reader.values.stream().anyMatch(value -> value.erased() != null);
         // What came after the read is left out, or a reader of a busy log would need another page to see the end.
@@ -124,7 +127,7 @@ public final class ValuePages {
         long last = Math.min(log.last(), Math.max(reader.lastBeforeRead, reached));
         LogId logId = log.logId();
         return new ValuePage(logId.toString(), reader.values, next.toString(), first, last,
-                !hasBeginning || !log.origins().mayBeginBefore(reader.start.streams(), first), hasErased,
+                isComplete, hasErased,
                 reader.lastErasure, ReadPosition.confirmation(reader.readIndex, logId), log.stopped(), log.paused());
     }
 
@@ -166,6 +169,7 @@ public final class ValuePages {
         private final List<DeliveredValue> values = new ArrayList<>();
         private long heldBytes;
         private boolean brokeOff;
+private boolean hasDropped;
         private boolean isInAppend;
         /** The log's last instance when the latest read forwards began. */
         private long lastBeforeRead = Long.MAX_VALUE;
@@ -210,6 +214,11 @@ public final class ValuePages {
         }
 
         @Override
+public void dropped() {
+hasDropped = true;
+}
+
+@Override
         protected boolean wants(long instance, SessionId session) {
             return client == null || client.equals(session) && (values.size() < limit || isInAppend);
         }

@@ -117,6 +117,16 @@ class LibraryRetentionIT {
     }
 
     @Test
+    void theCommandsBeginWhereTheClustersLogBegins() {
+        Synod.Result tail = cluster.synod().run("tail", "--limit", "1").requireOk();
+        assertThat(tail.out()).contains("first");
+        assertThat(tail.err()).doesNotContain("may be missing");
+        assertThat(cluster.synod().run("consumers", "set", "rebuilt", "earliest").requireOk().out())
+                .contains("reads on at " + beginning.instance() + ":0");
+        cluster.synod().run("consumers", "delete", "rebuilt").requireOk();
+    }
+
+    @Test
     void aReaderIsToldOfWhatNoLearnerHas() throws IOException {
         try (var synod = connectWithoutLearner1(); LogReader<String> reader = synod.log(Codec.TEXT).read(beginning)) {
             assertThatThrownBy(() -> reader.poll(Duration.ofSeconds(15))).isInstanceOf(LogGoneException.class);

@@ -142,21 +142,23 @@ public final class Consumers {
     private ConsumerStatus describe(ConsumerCall.Seen seen) {
         ConsumerState consumer = seen.state();
         ConsumerState.Owner owner = seen.isLeased() ? consumer.owner() : null;
-        // An owner that has stored no position yet reads from the earliest value.
+        long kept = Math.max(1, log.cluster().first());
+// An owner that has stored no position yet reads from the earliest value.
         LogPosition position =
-                consumer.position().isNowhere() ? LogPosition.atStartOf(log.first()) : consumer.position();
+                consumer.position().isNowhere() ? LogPosition.atStartOf(kept) : consumer.position();
         String movedAt = timeOf(consumer.movedMillis());
         if (consumer.isOfImport()) {
             return new ConsumerStatus(consumer.name(), position.toString(), movedAt, 0, 0L, true, 0, null, null, null,
                     null, ConsumerStatus.State.UNOWNED);
         }
-        boolean retained = position.instance() >= log.first();
+        boolean retained = position.instance() >= kept;
         long instances = Math.max(0, log.last() + 1 - position.instance());
         StreamIndex.Distance distance =
                 retained ? index.distanceToEnd(position) : null;
         long millis = retained ? LogSearch.millisFrom(log, position.instance()) : 0;
         Retention limits = retention.get();
-        double used = Math.max((double) instances / limits.instancesMax(),
+        // The limits of a learner that holds less than the cluster say nothing about a position that it lacks.
+double used = position.instance() < log.first() ? 0 : Math.max((double) instances / limits.instancesMax(),
                 distance == null ? 0 : (double) distance.bytes() / limits.bytesMax());
         if (millis != 0 && millis != Long.MAX_VALUE && (distance == null || distance.values() > 0)) {
             used = Math.max(used, (double) (scheduler.currentTimeMillis() - millis) / limits.ageMillisMax());

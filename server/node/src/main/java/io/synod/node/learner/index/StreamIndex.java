@@ -411,8 +411,8 @@ public final class StreamIndex implements AutoCloseable {
     }
 
     /**
-     * Returns what lies at and after a position; null if that is not retained, or too much to count while the index is
-     * being made.
+     * Returns what lies at and after a position; null if that is not retained or not readable, or too much to count
+     * while the index is being made.
      */
     public @Nullable Distance distanceToEnd(LogPosition from) {
         start();
@@ -435,8 +435,12 @@ public final class StreamIndex implements AutoCloseable {
         long values = 0;
         long bytes = 0;
         for (long instance = from.instance(); instance < end; instance++) {
-            Delivered delivered = instance - from.instance() > 256L * STEP_INSTANCES || bytes > 64 * STEP_BYTES ? null
-                    : readOrNull(instance);
+            Delivered delivered;
+try {
+delivered = instance - from.instance() > 256L * STEP_INSTANCES || bytes > 64 * STEP_BYTES ? null : readOrNull(instance);
+} catch (RecordDamagedException e) {
+return null;
+}
             if (delivered == null) {
                 return null;
             }

@@ -76,6 +76,7 @@ public final class DeliveredLog {
     private final UnfinishedErasures erasures;
     private final LogTimes times = new LogTimes(this);
     private final StreamOrigins origins = new StreamOrigins();
+private final ClusterLog cluster = new ClusterLog(this);
 
     private volatile LogId logId = LogId.UNKNOWN;
     private volatile RecordWindow window;
@@ -146,7 +147,12 @@ public final class DeliveredLog {
         return origins;
     }
 
-    /** Names the log whose instances are appended. Only the loop's thread calls it. */
+    /** Returns what compares this log with what the cluster keeps. */
+public ClusterLog cluster() {
+return cluster;
+}
+
+/** Names the log whose instances are appended. Only the loop's thread calls it. */
     public void nameLog(LogId named) {
         if (!named.equals(logId)) {
             logId = named;
@@ -317,7 +323,10 @@ public final class DeliveredLog {
                         || !former.includes(named, position.instance() + (position.index() > 0 ? 1 : 0)));
     }
 
-    /** Returns the first retained instance, which is above {@link #last} while no instance is retained. */
+    /**
+     * Returns the first retained instance, which is above {@link #last} while no instance is retained. It falls while
+     * the learner takes its beginning back.
+     */
     public long first() {
         return Math.max(floor(), Math.min(store.first(), window.first()));
     }
@@ -384,14 +393,24 @@ public final class DeliveredLog {
         if (instance > last) {
             return null;
         }
-        Delivered delivered = find(instance);
+        Delivered delivered;
+try {
+delivered = find(instance);
+if (delivered == null && instance >= first()) {
+// The store may have got the instance back just now.
+delivered = find(instance);
+}
+} catch (RecordDamagedException e) {
+throw cluster.judged(e);
+}
         if (delivered == null && closing && instance >= first()) {
             // A reader that is told that its position is gone would not come back after the restart.
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "instance " + instance + " cannot be read, since the node has ended");
         }
         if (delivered == null) {
-            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest());
+            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest(),
+cluster.first() <= instance);
         }
         return delivered;
     }

@@ -38,7 +38,8 @@ public final class LogSearch {
             instance = selection.lastUpTo(instance);
             Delivered delivered = retained(log, instance);
             if (delivered == null) {
-                return LogPosition.atStartOf(log.first());
+                // The log may have got earlier instances since, which this read has not seen.
+return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
             }
             lookedAt += delivered.batch().length();
             consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
@@ -83,14 +84,19 @@ public final class LogSearch {
 
     /**
      * Returns the time of the first instance from one on that has a time or values; the greatest number at the log's
-     * end, and 0 for none.
+     * end, and 0 for none or at a hole.
      */
     public static long millisFrom(DeliveredLog log, long instance) {
         for (long next = instance; next < instance + UNTIMED_MAX; next++) {
             if (next > log.last()) {
                 return Long.MAX_VALUE;
             }
-            Delivered delivered = retained(log, next);
+            Delivered delivered;
+try {
+delivered = retained(log, next);
+} catch (RecordDamagedException e) {
+return 0;
+}
             long millis = delivered == null ? 0 : LogEntry.Timestamp.of(delivered.batch());
             if (delivered == null || millis != 0 || !delivered.runs().isEmpty()) {
                 return millis;

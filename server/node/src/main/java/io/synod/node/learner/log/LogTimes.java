@@ -41,13 +41,22 @@ public final class LogTimes {
      * the result is one of those places.
      *
      * @param millis milliseconds since 1970
-     * @throws RecordDamagedException if an instance that the search needs cannot be read
+     * @throws RecordDamagedException if the log may have passed the time within a hole
      */
     public Crossing find(long millis) {
         long end = log.last() + 1;
         while (true) {
             end = bisect(millis, end);
-            long first = startOfUntimedBefore(end);
+            long first;
+try {
+first = startOfUntimedBefore(end);
+} catch (RecordDamagedException e) {
+end = lastTimedBefore(e.hole().first());
+if (!isAtOrAfter(end, millis)) {
+throw e;
+}
+continue;
+}
             if (!isAtOrAfter(first - 1, millis)) {
                 return new Crossing(first, end);
             }
@@ -90,10 +99,26 @@ public final class LogTimes {
         return Math.min(end, Math.max(start, log.first()));
     }
 
-    private boolean isAtOrAfter(long instance, long millis) {
-        long stamp = millisOf(instance);
-        return stamp != LogEntry.Timestamp.NONE && stamp >= millis;
-    }
+    /** Passes holes too. The result is not retained if there is no such instance. */
+private long lastTimedBefore(long end) {
+for (long before = end;;) {
+try {
+return startOfUntimedBefore(before) - 1;
+} catch (RecordDamagedException e) {
+before = e.hole().first();
+}
+}
+}
+
+private boolean isAtOrAfter(long instance, long millis) {
+try {
+long stamp = millisOf(instance);
+return stamp != LogEntry.Timestamp.NONE && stamp >= millis;
+} catch (RecordDamagedException e) {
+// The search meets this hole again if the result depends on it.
+return false;
+}
+}
 
     private long millisOf(long instance) {
         Delivered delivered = LogSearch.retained(log, instance);

@@ -48,7 +48,12 @@ public final class ReadFence {
         }
     }
 
-    /** As {@link #admit}, for all that is delivered so far. */
+    /** Returns whether the owner of a consumer reads. */
+public boolean isOfConsumer() {
+return epoch != 0;
+}
+
+/** As {@link #admit}, for all that is delivered so far. */
     public void admitDelivered() {
         admit(log.last());
     }

@@ -10,6 +10,7 @@ public final class RecordDamagedException extends RuntimeException {
     private final long instance;
     private final long first;
     private final long last;
+    private final boolean isLost;
 
     public RecordDamagedException(long instance, String what, Throwable cause) {
         this(instance, new InstanceRanges.Range(instance, instance), what, cause);
@@ -21,6 +22,25 @@ public final class RecordDamagedException extends RuntimeException {
         this.instance = instance;
         this.first = hole.first();
         this.last = hole.last();
+        this.isLost = false;
+    }
+
+    private RecordDamagedException(RecordDamagedException here, InstanceRanges.Range lost) {
+        super(here.getMessage(), here.getCause());
+        this.instance = here.instance;
+        this.first = lost.first();
+        this.last = lost.last();
+        this.isLost = true;
+    }
+
+    /** Returns the same damage, with a hole that no learner can fill. */
+    public RecordDamagedException asLost(InstanceRanges.Range lost) {
+        return new RecordDamagedException(this, lost);
+    }
+
+    /** Returns whether it is known that no learner has the hole's instances. */
+    public boolean isLost() {
+        return isLost;
     }
 
     /** Returns the unreadable instances around the damaged one, as far as they are known. */

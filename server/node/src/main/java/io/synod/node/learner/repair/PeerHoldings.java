@@ -81,7 +81,23 @@ public final class PeerHoldings implements Need {
         return answered;
     }
 
-    /** Returns the copies among the members. What it says of other learners may be a few seconds old. */
+    /** Returns what the other members have said last, however long ago. Only those that never have are silent. */
+public Census remembered() {
+Map<Integer, Holding> holdings = new TreeMap<>();
+int silent = 0;
+for (String peer : Need.named(calls.addresses().get().members())) {
+Heard last = heard.get(peer);
+if (last == null || last.held == null && last.reply == Reply.SILENT) {
+silent++;
+} else if (last.held != null && last.reply != Reply.TOO_OLD) {
+holdings.put(last.held.learner(), last.held.holding());
+}
+}
+int self = own.get().learner();
+return among(members.get().stream().filter(id -> id != self).toList(), holdings, silent);
+}
+
+/** Returns the copies among the members. What it says of other learners may be a few seconds old. */
     public Census census() {
         // Configured addresses may name this learner too, and may leave members out.
         Map<Integer, Holding> holdings = new TreeMap<>();
@@ -96,7 +112,10 @@ public final class PeerHoldings implements Need {
         }
         HeldLog held = own.get();
         holdings.put(held.learner(), held.holding());
-        List<Integer> ids = members.get();
+        return among(members.get(), holdings, silent);
+}
+
+private static Census among(List<Integer> ids, Map<Integer, Holding> holdings, int silent) {
         holdings.keySet().retainAll(ids);
         int others = ids.size() - holdings.size();
         return new Census(List.copyOf(holdings.values()), Math.min(silent, others), Math.max(0, others - silent));

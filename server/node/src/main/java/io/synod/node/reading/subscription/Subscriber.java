@@ -7,6 +7,7 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryBatch;
+import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -229,10 +230,12 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             subscription.fence().admit(Math.min(position.instance(), delivered.last()));
             return null;
         } catch (PositionGoneException e) {
-            return SubscriptionEnd.gone(e);
+            // A consumer ends if it is told that its position is gone, while the whole copy may only be restarting.
+return e.isElsewhere() && subscription.fence().isOfConsumer()
+? SubscriptionEnd.Kind.DAMAGED.end("this learner holds the log only from instance " + e.firstInstance() + "; ask another learner")
+: SubscriptionEnd.gone(e);
         } catch (RecordDamagedException e) {
-            return SubscriptionEnd.Kind.DAMAGED
-                    .end("instance " + e.instance() + " is damaged here; another learner has it");
+            return SubscriptionEnd.Kind.DAMAGED.end(String.valueOf(ReadProblems.damaged(e).getMessage()));
         } catch (ProblemException e) {
             return SubscriptionEnd.refused(e);
         }

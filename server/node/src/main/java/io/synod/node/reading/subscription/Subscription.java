@@ -36,7 +36,7 @@ public record Subscription(ReadParameters.Start start, @Nullable SessionId clien
     /** Returns a subscription that begins at the same position, and gets only the values of a replicated object. */
     public Subscription ofObject(String name) {
         return new Subscription(
-                new ReadParameters.Start(start.position(), false, null, new ObjectSelection(name), true), null, logId,
+                new ReadParameters.Start(start.position(), false, null, new ObjectSelection(name), true, false), null, logId,
                 true, fence);
     }
 
