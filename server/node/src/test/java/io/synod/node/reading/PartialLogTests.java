@@ -11,6 +11,7 @@ import io.synod.answer.ValuePage;
 import io.synod.erasure.Erasures;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogSearch;
@@ -22,6 +23,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.retention.KeptBeginning;
+import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -121,6 +123,8 @@ assertThat(damageAt(8)).containsEntry("elsewhere", true).containsEntry("lost", f
 assertThat(damageAt(10)).doesNotContainKey("elsewhere").containsEntry("lost", true)
 .containsEntry("detail", "instances 9 to 10 are lost at every learner; the log continues at 11");
 assertThat(LogSearch.millisFrom(log, 8)).isZero();
+        StreamIndex index = new StreamIndex(log, null, mock(), Scheduler.SYSTEM);
+        assertThat(index.distanceToEnd(LogPosition.atStartOf(1))).isNull();
 }
 
 private Map<String, Object> damageAt(long instance) {
