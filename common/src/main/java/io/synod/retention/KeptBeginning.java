@@ -28,7 +28,8 @@ public final class KeptBeginning {
         }
         Census census = others.get();
         List<Holding> disks = census.holdings().stream().filter(one -> one.hasDisk() && one.last() > 0).toList();
-        OptionalLong byPolicy = disks.stream().filter(one -> one.satisfies(one.policy())).mapToLong(Holding::first).max();
+        OptionalLong byPolicy =
+                disks.stream().filter(one -> one.satisfies(one.policy())).mapToLong(Holding::first).max();
         if (byPolicy.isPresent()) {
             return Math.min(own.first(), byPolicy.getAsLong());
         }

@@ -195,22 +195,22 @@ final class ConsumerAdmin {
     }
 
     /** Turns to another learner if this one lacks a part of the log that the cluster keeps. */
-private JsonCalls.Answer askWhereKept(String path) {
-JsonCalls.Answer answer = ask(path);
-for (JsonCalls other : isElsewhere(answer) ? access.answeringLearners() : List.<JsonCalls>of()) {
-if (isElsewhere(answer) && !other.name().equals(learner.name())) {
-learner = other;
-answer = ask(path);
-}
-}
-return isElsewhere(answer) ? requireOk(answer) : answer;
-}
+    private JsonCalls.Answer askWhereKept(String path) {
+        JsonCalls.Answer answer = ask(path);
+        for (JsonCalls other : isElsewhere(answer) ? access.answeringLearners() : List.<JsonCalls>of()) {
+            if (isElsewhere(answer) && !other.name().equals(learner.name())) {
+                learner = other;
+                answer = ask(path);
+            }
+        }
+        return isElsewhere(answer) ? requireOk(answer) : answer;
+    }
 
-private static boolean isElsewhere(JsonCalls.Answer answer) {
-return answer.body().has("elsewhere");
-}
+    private static boolean isElsewhere(JsonCalls.Answer answer) {
+        return answer.body().has("elsewhere");
+    }
 
-private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
+    private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     learner.name() + " runs a version without consumers: upgrade all servers");
@@ -245,11 +245,11 @@ private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
                     + " 'synod tail --stream NAME --from TIME --limit 1' prints a position to use");
         }
         LogPosition first = LogPosition.atStartOf(LogExtent.at(learner).firstInstance());
-if (first.instance() > 1 && (text.equals("earliest") || StreamClient.place("POSITION", text).isBefore(first))) {
-// Any token may ask for this list, and a learner that lacks the cluster's beginning refuses it.
-var _ = askWhereKept("/api/streams?limit=1");
-first = LogPosition.atStartOf(LogExtent.at(learner).firstInstance());
-}
+        if (first.instance() > 1 && (text.equals("earliest") || StreamClient.place("POSITION", text).isBefore(first))) {
+            // Any token may ask for this list, and a learner that lacks the cluster's beginning refuses it.
+            var _ = askWhereKept("/api/streams?limit=1");
+            first = LogPosition.atStartOf(LogExtent.at(learner).firstInstance());
+        }
         LogPosition place = text.equals("earliest") ? first : StreamClient.place("POSITION", text);
         if (place.isBefore(first)) {
             throw new CommandFailure(ExitStatus.GONE, place + " is no longer retained; the log begins at " + first);

@@ -163,7 +163,7 @@ final class LogPrinter implements LogFeed.Consumer {
         }
         try {
             JsonCalls.Answer answer = source.learner().get(firstValueAt(from), ANSWER_MAX);
-if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
+            if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
                 tellIncomplete();
             }
         } catch (IOException e) {
@@ -286,9 +286,9 @@ if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
     @Override
     public void disconnected(Disconnection why) {
         if (why.isLoss()) {
-throw new Failure.LogGone(why.reason());
-}
-if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
+            throw new Failure.LogGone(why.reason());
+        }
+        if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
             return;
         }
         if (!options.follow || source.hasSuccessor()) {
@@ -333,7 +333,8 @@ if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
             throw new CommandFailure(switch (answer.status()) {
                 case 400 -> ExitStatus.USAGE;
                 case 403 -> ExitStatus.REFUSED;
-                case 410 -> answer.body().has("elsewhere") && source.hasSuccessor() ? ExitStatus.FAILED : ExitStatus.GONE;
+                case 410 ->
+                        answer.body().has("elsewhere") && source.hasSuccessor() ? ExitStatus.FAILED : ExitStatus.GONE;
                 default -> ExitStatus.FAILED;
             }, learner.name() + ": " + answer.problem());
         }

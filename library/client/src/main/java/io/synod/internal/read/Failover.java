@@ -212,9 +212,9 @@ public final class Failover<L> {
      */
     public void onEnded(Disconnection end, List<L> all, String from, long nowNanos) {
         if (end.isLoss()) {
-throw new Failure.LogGone(end.reason());
-}
-switch (end.code()) {
+            throw new Failure.LogGone(end.reason());
+        }
+        switch (end.code()) {
             case 400, 401, 403, 404 -> throw new Failure("the learner refuses the request to read: " + end.reason());
             case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
                 if (lacking.isEmpty()) {

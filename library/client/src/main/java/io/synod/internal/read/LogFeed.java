@@ -32,13 +32,13 @@ public final class LogFeed implements AutoCloseable {
     private static final byte TIMED_VALUES = 2;
     private static final byte DROPPED = 3;
     private static final int FENCED = 4_412;
-private static final int UNAVAILABLE = 503;
-private static final int LACKING = 4_500;
+    private static final int UNAVAILABLE = 503;
+    private static final int LACKING = 4_500;
 
-/** With the pauses between them, so many refusals take several seconds. */
-private static final int REFUSALS_UNTIL_WARNING = 12;
+    /** With the pauses between them, so many refusals take several seconds. */
+    private static final int REFUSALS_UNTIL_WARNING = 12;
 
-private static final System.Logger logger = System.getLogger(LogFeed.class.getName());
+    private static final System.Logger logger = System.getLogger(LogFeed.class.getName());
 
     /** Takes the values in their order during a {@link #read}. */
     public interface Consumer {
@@ -112,8 +112,8 @@ private static final System.Logger logger = System.getLogger(LogFeed.class.getNa
     private @Nullable LearnerCalls learner;
     private boolean hasOthers;
 
-/** Counts the refusals since the last frame. */
-private long refusals;
+    /** Counts the refusals since the last frame. */
+    private long refusals;
     /** When the feed last got further, or got a part of a frame. */
     private long newsNanos = System.nanoTime();
 
@@ -215,7 +215,7 @@ private long refusals;
                 failover.onValues();
             }
             failover.onFrame();
-refusals = 0;
+            refusals = 0;
             long formerInstance = instance;
             int formerIndex = index;
             boolean isGiven = give(frame, consumer);
@@ -337,9 +337,10 @@ refusals = 0;
         }
         consumer.disconnected(end);
         failover.onEnded(end, learners.all(), from(), System.nanoTime());
-if ((end.code() == UNAVAILABLE || end.code() == LACKING) && ++refusals == REFUSALS_UNTIL_WARNING) {
-logger.log(System.Logger.Level.WARNING, "no learner gives the log from " + from() + " on, and the reader keeps trying: " + end.reason());
-}
+        if ((end.code() == UNAVAILABLE || end.code() == LACKING) && ++refusals == REFUSALS_UNTIL_WARNING) {
+            logger.log(System.Logger.Level.WARNING,
+                    "no learner gives the log from " + from() + " on, and the reader keeps trying: " + end.reason());
+        }
     }
 
     private static boolean hasValues(byte kind) {

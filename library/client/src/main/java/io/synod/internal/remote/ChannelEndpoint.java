@@ -193,7 +193,8 @@ public final class ChannelEndpoint implements Endpoint {
         }
         return request.bodyBytes() == 0 && (reply.status() == HttpURLConnection.HTTP_GONE
                 || OTHER_LOG.equals(problem.type()) || DAMAGED.equals(problem.type()))
-                && !new Disconnection(reply.status(), detail).isLoss() && connection.onLack(line, request.line(), detail);
+                && !new Disconnection(reply.status(), detail).isLoss()
+                && connection.onLack(line, request.line(), detail);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class EmbeddedReplica implements AutoCloseable {
     private final ServerNode node;
     private final ServiceCalls calls;
     private final Subscribers subscribers;
-private final FullerPeers fullerPeers;
+    private final FullerPeers fullerPeers;
     private final @Nullable HttpPort port;
     private volatile @Nullable PeriodicTask growth;
     private volatile boolean closed;
@@ -33,7 +33,7 @@ private final FullerPeers fullerPeers;
         this.node = node;
         this.calls = calls;
         this.port = port;
-this.fullerPeers = new FullerPeers(node.learner(), calls);
+        this.fullerPeers = new FullerPeers(node.learner(), calls);
         DeliveredLog log = node.learner().log();
         this.subscribers = new Subscribers(log, new LogWatch(log),
                 node.core().description().properties().get(SUBSCRIBERS_MAX), ReaderBudget.ofEmbeddedMember());
@@ -75,10 +75,10 @@ this.fullerPeers = new FullerPeers(node.learner(), calls);
     }
 
     FullerPeers fullerPeers() {
-return fullerPeers;
-}
+        return fullerPeers;
+    }
 
-boolean isClosed() {
+    boolean isClosed() {
         return closed;
     }
 

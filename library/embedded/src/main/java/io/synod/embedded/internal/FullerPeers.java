@@ -50,11 +50,12 @@ final class FullerPeers {
 
     /** Returns a peer's subscription, which ends with this member; null if no peer gives one. */
     @Nullable
-    Subscription subscribe(Map<String, String> query, BooleanSupplier isRunning) throws NotOpenedException, InterruptedException {
+    Subscription subscribe(Map<String, String> query, BooleanSupplier isRunning)
+            throws NotOpenedException, InterruptedException {
         if (!isRunning.getAsBoolean()) {
-return null;
-}
-// A peer accepts a position that it lacks, and only then ends the subscription.
+            return null;
+        }
+        // A peer accepts a position that it lacks, and only then ends the subscription.
         LogPosition from = positionOf(query);
         Subscription made = first(from == null ? Long.MAX_VALUE : from.instance(), peer -> peer.subscribe(query),
                 Subscription::close);
@@ -69,15 +70,17 @@ return null;
         if (peers.isEmpty()) {
             return null;
         }
-        for (HedgedCalls.Outcome<LearnerCalls, R> outcome : hedged.first(Learners.at(calls, peers).all(), call, discard)) {
-if (outcome instanceof HedgedCalls.Answered<LearnerCalls, R> answered) {
-return answered.answer();
-}
-if (outcome instanceof HedgedCalls.Failed(var unused, NotOpenedException refusal) && refusal.end().isLoss()) {
-throw refusal;
-}
-}
-return null;
+        for (HedgedCalls.Outcome<LearnerCalls, R> outcome : hedged.first(Learners.at(calls, peers).all(), call,
+                discard)) {
+            if (outcome instanceof HedgedCalls.Answered<LearnerCalls, R> answered) {
+                return answered.answer();
+            }
+            if (outcome instanceof HedgedCalls.Failed(var unused, NotOpenedException refusal)
+                    && refusal.end().isLoss()) {
+                throw refusal;
+            }
+        }
+        return null;
     }
 
     private record AtPeer(Subscription frames, BooleanSupplier isRunning) implements Subscription {

@@ -134,7 +134,7 @@ record ConsumerRequest(Request request, LearnerPart learner) {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         LogPosition position = text.equals("earliest") ? log.cluster().keptPosition(LogPosition.NOWHERE)
-: new ReadParameters(Map.of("from", new String[] {text}), "from").start(log, text).position();
+                : new ReadParameters(Map.of("from", new String[] {text}), "from").start(log, text).position();
         ReadProblems.requireSameLog(log, request.find("log"), position);
         return withinTheLog(log.cluster().keptPosition(position));
     }

@@ -134,13 +134,13 @@ public final class ChannelExchange implements Exchange {
     }
 
     /** A library since 0.5.0 moves at once for this type, and for the status 503 it tries until its deadline. */
-@Override
-public ProblemException sendElsewhere(ProblemException refusal) {
-return refusal.type() != ProblemType.UNAVAILABLE ? refusal
-: ProblemException.unavailable(ProblemType.DAMAGED, String.valueOf(refusal.getMessage())).elsewhere();
-}
+    @Override
+    public ProblemException sendElsewhere(ProblemException refusal) {
+        return refusal.type() != ProblemType.UNAVAILABLE ? refusal
+                : ProblemException.unavailable(ProblemType.DAMAGED, String.valueOf(refusal.getMessage())).elsewhere();
+    }
 
-@Override
+    @Override
     public String host() {
         return handshake.host();
     }

@@ -116,6 +116,7 @@ public final class LearnerPart implements RolePart {
     private final DiskWatch diskWatch;
     private final LearnerOutputs outputs;
     private final LearnerProbe probe;
+    private final RepairCalls repairCalls;
 
     /**
      * Builds the part, and opens the checkpoints.
@@ -198,13 +199,8 @@ public final class LearnerPart implements RolePart {
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
-        this.probe = new LearnerProbe(role, configuration.quorums());
-        compareWithCluster(repairs.holdings(), configuration.reliesOnOtherDisks());
-    }
-
-    private void compareWithCluster(PeerHoldings holdings, boolean reliesOnOtherDisks) {
-        log.cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
-                () -> holdings.census().lost());
+        this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
+        this.repairCalls = new RepairCalls(repairs, store, configuration, scheduler);
     }
 
     /**
@@ -231,6 +227,9 @@ public final class LearnerPart implements RolePart {
         repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
         PeerHoldings holdings =
                 new PeerHoldings(this::held, log, peers, () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
+        boolean reliesOnOtherDisks = learner.storage().configuration().reliesOnOtherDisks();
+        log.cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
+                () -> holdings.census().lost());
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()));
@@ -331,7 +330,7 @@ public final class LearnerPart implements RolePart {
     }
 
     public StoreProbe storeProbe() {
-        return new LearnerStoreProbe(store());
+        return new LearnerStoreProbe(store(), repairs.holdings());
     }
 
     public CommitTimes commitTimes() {
@@ -436,6 +435,10 @@ public final class LearnerPart implements RolePart {
         return repairs;
     }
 
+    public RepairCalls repairCalls() {
+        return repairCalls;
+    }
+
     /** Serves the learners that catch up from this one. */
     public PeerServer peerServer() {
         return peerServer;
@@ -469,6 +472,7 @@ public final class LearnerPart implements RolePart {
     @Override
     public void stop() {
         readIndexes.end("the node is about to end");
+        repairCalls.close();
         catchUp.stop();
         repairs.stop();
         if (fetcher != null) {

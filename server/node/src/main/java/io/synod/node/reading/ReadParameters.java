@@ -86,28 +86,28 @@ public final class ReadParameters {
     }
 
     /** Returns the start of a page without {@code from}, which shows what this learner itself holds. */
-Start ownStart(DeliveredLog log) {
-StreamFilter streams = filter();
-return new Start(LogPosition.atStartOf(log.first()), true, streams, log.select(streams), true, true);
-}
+    Start ownStart(DeliveredLog log) {
+        StreamFilter streams = filter();
+        return new Start(LogPosition.atStartOf(log.first()), true, streams, log.select(streams), true, true);
+    }
 
-/** A value without a time may lie on either side of the given time, so reads in both directions include it. */
+    /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
     private Start startAt(String time, DeliveredLog log, @Nullable StreamFilter streams, Selection selection) {
         TimeGate gate = TimeGate.at(time);
         if (gate == null) {
             throw wrong("from", time, FROM_ALLOWED);
         }
         long first = log.first();
-long last = log.last();
+        long last = log.last();
         LogTimes.Crossing crossing;
-try {
-crossing = log.times().find(gate.sinceMillis());
-} catch (RecordDamagedException e) {
-throw ReadProblems.damaged(e);
-}
+        try {
+            crossing = log.times().find(gate.sinceMillis());
+        } catch (RecordDamagedException e) {
+            throw ReadProblems.damaged(e);
+        }
         long instance = isNewestFirst() ? crossing.end() : crossing.first();
         // The beginning may have moved in either direction during the search.
-return Start.of(log, LogPosition.atStartOf(instance), instance <= Math.max(first, log.first()), streams,
+        return Start.of(log, LogPosition.atStartOf(instance), instance <= Math.max(first, log.first()), streams,
                 crossing.end() > last ? new SelectionSince(selection, gate) : selection);
     }
 
@@ -239,7 +239,7 @@ return Start.of(log, LogPosition.atStartOf(instance), instance <= Math.max(first
             LogPosition from = position;
             while (true) {
                 if (earliest && (isLocal ? log.origins().mayBeginBefore(streams, from.instance())
-: !log.cluster().admitBeginning(streams, from.instance()))) {
+                        : !log.cluster().admitBeginning(streams, from.instance()))) {
                     consumer.dropped();
                 }
                 try {

@@ -21,20 +21,20 @@ public final class ReadProblems {
         ProblemException problem = ProblemException.gone(gone.getMessage()
                 + (checkpoint == null ? "; there is no checkpoint" : "; the newest checkpoint is at " + checkpoint))
                 .with("firstInstance", gone.firstInstance()).with("checkpoint", checkpoint);
-return gone.isElsewhere() ? problem.elsewhere() : problem;
+        return gone.isElsewhere() ? problem.elsewhere() : problem;
     }
 
     /** The detail fits into a close frame. */
-public static ProblemException damaged(RecordDamagedException damage) {
-InstanceRanges.Range hole = damage.hole();
-String range = hole.count() == 1 ? "instance " + hole.first() + " is "
-: "instances " + hole.first() + " to " + hole.last() + " are ";
-ProblemException problem = new ProblemException(HttpURLConnection.HTTP_INTERNAL_ERROR, ProblemType.DAMAGED,
-range + (damage.isLost() ? Problem.LOST : "damaged here, so ask another learner")
-+ "; the log continues at " + (hole.last() + 1))
-.with("damagedInstance", damage.instance()).with("damagedFrom", hole.first())
-.with("continuesAt", hole.last() + 1).with("lost", damage.isLost());
-return damage.isLost() ? problem : problem.elsewhere();
+    public static ProblemException damaged(RecordDamagedException damage) {
+        InstanceRanges.Range hole = damage.hole();
+        String range = hole.count() == 1 ? "instance " + hole.first() + " is "
+                : "instances " + hole.first() + " to " + hole.last() + " are ";
+        ProblemException problem = new ProblemException(HttpURLConnection.HTTP_INTERNAL_ERROR, ProblemType.DAMAGED,
+                range + (damage.isLost() ? Problem.LOST : "damaged here, so ask another learner")
+                        + "; the log continues at " + (hole.last() + 1))
+                .with("damagedInstance", damage.instance()).with("damagedFrom", hole.first())
+                .with("continuesAt", hole.last() + 1).with("lost", damage.isLost());
+        return damage.isLost() ? problem : problem.elsewhere();
     }
 
     /**

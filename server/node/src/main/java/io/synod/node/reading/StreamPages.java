@@ -36,9 +36,10 @@ public final class StreamPages {
     /** The library asks other learners while it waits, and asks no learner twice. */
     private static final Duration INDEX_WAIT_OF_LIBRARY = Duration.ofSeconds(10);
 
-    private static final StreamFilter ANY_STREAM = new StreamFilter(List.of(new StreamFilter.Pattern(Bytes.EMPTY, true)));
+    private static final StreamFilter ANY_STREAM =
+            new StreamFilter(List.of(new StreamFilter.Pattern(Bytes.EMPTY, true)));
 
-/** One stream of a page. */
+    /** One stream of a page. */
     @JsonDoc(name = "StreamSummary")
     public record Summary(
             String name,
@@ -85,10 +86,11 @@ public final class StreamPages {
         ReadParameters given = new ReadParameters(query, "prefix", "after", "limit", "linearizable");
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
         boolean wasComplete = admit(log);
-StreamList list = list(given, rights, INDEX_WAIT);
+        StreamList list = list(given, rights, INDEX_WAIT);
         LogId logId = log.logId();
         return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list), logId.toString(),
-                list.lastInstance(), admit(log) && wasComplete, ReadPosition.confirmation(readIndex, logId), log.stopped(),
+                list.lastInstance(), admit(log) && wasComplete, ReadPosition.confirmation(readIndex, logId),
+                log.stopped(),
                 log.paused());
     }
 
@@ -108,7 +110,7 @@ StreamList list = list(given, rights, INDEX_WAIT);
         DeliveredLog log = learner.log();
         try {
             boolean wasComplete = admit(log);
-StreamList list = new StreamPages(log, learner.index())
+            StreamList list = new StreamPages(log, learner.index())
                     .list(new ReadParameters(query, "prefix", "after", "limit"), rights, INDEX_WAIT_OF_LIBRARY);
             return new StreamListing(log.logId(), list.streams().stream().map(StreamPages::item).toList(),
                     nextOf(list), admit(log) && wasComplete);
@@ -118,12 +120,12 @@ StreamList list = new StreamPages(log, learner.index())
     }
 
     /** Returns whether a list is complete. It is asked before and after the search, since the beginning moves. */
-private static boolean admit(DeliveredLog log) {
-long first = log.first();
-return log.cluster().admitBeginning(ANY_STREAM, first) && first <= 1;
-}
+    private static boolean admit(DeliveredLog log) {
+        long first = log.first();
+        return log.cluster().admitBeginning(ANY_STREAM, first) && first <= 1;
+    }
 
-/** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
+    /** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
     private StreamList list(ReadParameters given, Rights rights, Duration timeout) throws InterruptedException {
         NameRange range = new NameRange(bytesOf(given, "prefix", StreamLimits::prefix),
                 bytesOf(given, "after", name -> StreamLimits.name("stream", name)));

@@ -66,7 +66,8 @@ public final class ValuePages {
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
-        ReadParameters.Start start = backwards || given.text("from") != null ? given.start(log, "latest") : given.ownStart(log);
+        ReadParameters.Start start =
+                backwards || given.text("from") != null ? given.start(log, "latest") : given.ownStart(log);
         Reader reader = new Reader(start, given.client(), limit, readIndex);
         ReadProblems.requireSameLog(log, given.log(), start.position());
         ReadFence fence = given.fence(log);
@@ -111,13 +112,14 @@ public final class ValuePages {
         for (int reads = 0; reads < READS_MAX && reader.values.isEmpty()
                 && (reads == 0 || !next.equals(first)); reads++) {
             next = LogSearch.readBackwards(log, next, reader.limit, PAGE_BYTES_MAX, reader.start.selection(), reader);
-}
-LogPosition oldest = reader.values.isEmpty() ? null
-: new LogPosition(reader.values.getLast().instance(), reader.values.getLast().index());
-long held = log.first();
-next = log.cluster().continueBackwards(reader.start.streams(), held, next, oldest);
-return pageOf(reader, next, held, LogPosition.atStartOf(held).isBefore(next) || !log.origins().mayBeginBefore(reader.start.streams(), held));
-}
+        }
+        LogPosition oldest = reader.values.isEmpty() ? null
+                : new LogPosition(reader.values.getLast().instance(), reader.values.getLast().index());
+        long held = log.first();
+        next = log.cluster().continueBackwards(reader.start.streams(), held, next, oldest);
+        return pageOf(reader, next, held, LogPosition.atStartOf(held).isBefore(next)
+                || !log.origins().mayBeginBefore(reader.start.streams(), held));
+    }
 
     private ValuePage pageOf(Reader reader, LogPosition next, long first, boolean isComplete) {
         boolean hasErased = reader.start.selection().hasOmittedErased()
@@ -169,7 +171,7 @@ return pageOf(reader, next, held, LogPosition.atStartOf(held).isBefore(next) || 
         private final List<DeliveredValue> values = new ArrayList<>();
         private long heldBytes;
         private boolean brokeOff;
-private boolean hasDropped;
+        private boolean hasDropped;
         private boolean isInAppend;
         /** The log's last instance when the latest read forwards began. */
         private long lastBeforeRead = Long.MAX_VALUE;
@@ -214,11 +216,11 @@ private boolean hasDropped;
         }
 
         @Override
-public void dropped() {
-hasDropped = true;
-}
+        public void dropped() {
+            hasDropped = true;
+        }
 
-@Override
+        @Override
         protected boolean wants(long instance, SessionId session) {
             return client == null || client.equals(session) && (values.size() < limit || isInAppend);
         }

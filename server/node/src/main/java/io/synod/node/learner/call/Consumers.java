@@ -143,7 +143,7 @@ public final class Consumers {
         ConsumerState consumer = seen.state();
         ConsumerState.Owner owner = seen.isLeased() ? consumer.owner() : null;
         long kept = Math.max(1, log.cluster().first());
-// An owner that has stored no position yet reads from the earliest value.
+        // An owner that has stored no position yet reads from the earliest value.
         LogPosition position =
                 consumer.position().isNowhere() ? LogPosition.atStartOf(kept) : consumer.position();
         String movedAt = timeOf(consumer.movedMillis());
@@ -158,7 +158,7 @@ public final class Consumers {
         long millis = retained ? LogSearch.millisFrom(log, position.instance()) : 0;
         Retention limits = retention.get();
         // The limits of a learner that holds less than the cluster say nothing about a position that it lacks.
-double used = position.instance() < log.first() ? 0 : Math.max((double) instances / limits.instancesMax(),
+        double used = position.instance() < log.first() ? 0 : Math.max((double) instances / limits.instancesMax(),
                 distance == null ? 0 : (double) distance.bytes() / limits.bytesMax());
         if (millis != 0 && millis != Long.MAX_VALUE && (distance == null || distance.values() > 0)) {
             used = Math.max(used, (double) (scheduler.currentTimeMillis() - millis) / limits.ageMillisMax());

@@ -1,8 +1,8 @@
 package io.synod.node.learner.log;
 
+import io.synod.answer.ProblemType;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
-import io.synod.answer.ProblemType;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamFilter;
@@ -42,11 +42,11 @@ public final class ClusterLog {
     }
 
     /** Returns whether the cluster may keep a value of some streams, or any value for null, before an instance. */
-public boolean mayKeepBefore(@Nullable StreamFilter streams, long instance) {
-return log.origins().mayBeginBefore(streams, instance) && first() < instance;
-}
+    public boolean mayKeepBefore(@Nullable StreamFilter streams, long instance) {
+        return log.origins().mayBeginBefore(streams, instance) && first() < instance;
+    }
 
-/**
+    /**
      * Returns where a read continues after a page that was read backwards. A reader stops at the first instance that
      * a page names, so the page must not get there if the cluster keeps more.
      *

@@ -76,7 +76,7 @@ public final class DeliveredLog {
     private final UnfinishedErasures erasures;
     private final LogTimes times = new LogTimes(this);
     private final StreamOrigins origins = new StreamOrigins();
-private final ClusterLog cluster = new ClusterLog(this);
+    private final ClusterLog cluster = new ClusterLog(this);
 
     private volatile LogId logId = LogId.UNKNOWN;
     private volatile RecordWindow window;
@@ -148,11 +148,11 @@ private final ClusterLog cluster = new ClusterLog(this);
     }
 
     /** Returns what compares this log with what the cluster keeps. */
-public ClusterLog cluster() {
-return cluster;
-}
+    public ClusterLog cluster() {
+        return cluster;
+    }
 
-/** Names the log whose instances are appended. Only the loop's thread calls it. */
+    /** Names the log whose instances are appended. Only the loop's thread calls it. */
     public void nameLog(LogId named) {
         if (!named.equals(logId)) {
             logId = named;
@@ -394,15 +394,15 @@ return cluster;
             return null;
         }
         Delivered delivered;
-try {
-delivered = find(instance);
-if (delivered == null && instance >= first()) {
-// The store may have got the instance back just now.
-delivered = find(instance);
-}
-} catch (RecordDamagedException e) {
-throw cluster.judged(e);
-}
+        try {
+            delivered = find(instance);
+            if (delivered == null && instance >= first()) {
+                // The store may have got the instance back just now.
+                delivered = find(instance);
+            }
+        } catch (RecordDamagedException e) {
+            throw cluster.judged(e);
+        }
         if (delivered == null && closing && instance >= first()) {
             // A reader that is told that its position is gone would not come back after the restart.
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
@@ -410,7 +410,7 @@ throw cluster.judged(e);
         }
         if (delivered == null) {
             throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest(),
-cluster.first() <= instance);
+                    cluster.first() <= instance);
         }
         return delivered;
     }

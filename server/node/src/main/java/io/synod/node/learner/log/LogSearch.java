@@ -39,7 +39,7 @@ public final class LogSearch {
             Delivered delivered = retained(log, instance);
             if (delivered == null) {
                 // The log may have got earlier instances since, which this read has not seen.
-return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
+                return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
             }
             lookedAt += delivered.batch().length();
             consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
@@ -92,11 +92,11 @@ return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
                 return Long.MAX_VALUE;
             }
             Delivered delivered;
-try {
-delivered = retained(log, next);
-} catch (RecordDamagedException e) {
-return 0;
-}
+            try {
+                delivered = retained(log, next);
+            } catch (RecordDamagedException e) {
+                return 0;
+            }
             long millis = delivered == null ? 0 : LogEntry.Timestamp.of(delivered.batch());
             if (delivered == null || millis != 0 || !delivered.runs().isEmpty()) {
                 return millis;

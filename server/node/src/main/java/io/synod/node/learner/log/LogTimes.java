@@ -48,15 +48,15 @@ public final class LogTimes {
         while (true) {
             end = bisect(millis, end);
             long first;
-try {
-first = startOfUntimedBefore(end);
-} catch (RecordDamagedException e) {
-end = lastTimedBefore(e.hole().first());
-if (!isAtOrAfter(end, millis)) {
-throw e;
-}
-continue;
-}
+            try {
+                first = startOfUntimedBefore(end);
+            } catch (RecordDamagedException e) {
+                end = lastTimedBefore(e.hole().first());
+                if (!isAtOrAfter(end, millis)) {
+                    throw e;
+                }
+                continue;
+            }
             if (!isAtOrAfter(first - 1, millis)) {
                 return new Crossing(first, end);
             }
@@ -100,25 +100,25 @@ continue;
     }
 
     /** Passes holes too. The result is not retained if there is no such instance. */
-private long lastTimedBefore(long end) {
-for (long before = end;;) {
-try {
-return startOfUntimedBefore(before) - 1;
-} catch (RecordDamagedException e) {
-before = e.hole().first();
-}
-}
-}
+    private long lastTimedBefore(long end) {
+        for (long before = end;;) {
+            try {
+                return startOfUntimedBefore(before) - 1;
+            } catch (RecordDamagedException e) {
+                before = e.hole().first();
+            }
+        }
+    }
 
-private boolean isAtOrAfter(long instance, long millis) {
-try {
-long stamp = millisOf(instance);
-return stamp != LogEntry.Timestamp.NONE && stamp >= millis;
-} catch (RecordDamagedException e) {
-// The search meets this hole again if the result depends on it.
-return false;
-}
-}
+    private boolean isAtOrAfter(long instance, long millis) {
+        try {
+            long stamp = millisOf(instance);
+            return stamp != LogEntry.Timestamp.NONE && stamp >= millis;
+        } catch (RecordDamagedException e) {
+            // The search meets this hole again if the result depends on it.
+            return false;
+        }
+    }
 
     private long millisOf(long instance) {
         Delivered delivered = LogSearch.retained(log, instance);

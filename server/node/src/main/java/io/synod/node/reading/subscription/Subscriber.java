@@ -231,9 +231,10 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             return null;
         } catch (PositionGoneException e) {
             // A consumer ends if it is told that its position is gone, while the whole copy may only be restarting.
-return e.isElsewhere() && subscription.fence().isOfConsumer()
-? SubscriptionEnd.Kind.DAMAGED.end("this learner holds the log only from instance " + e.firstInstance() + "; ask another learner")
-: SubscriptionEnd.gone(e);
+            return e.isElsewhere() && subscription.fence().isOfConsumer()
+                    ? SubscriptionEnd.Kind.DAMAGED.end("this learner holds the log only from instance "
+                            + e.firstInstance() + "; ask another learner")
+                    : SubscriptionEnd.gone(e);
         } catch (RecordDamagedException e) {
             return SubscriptionEnd.Kind.DAMAGED.end(String.valueOf(ReadProblems.damaged(e).getMessage()));
         } catch (ProblemException e) {
