@@ -60,7 +60,6 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Member;
 import io.synod.repair.RepairSchedule.Subject;
 import io.synod.retention.Holding;
-import io.synod.retention.KeptBeginning;
 import io.synod.retention.LearnerRetention;
 import io.synod.retention.Retention;
 import io.synod.retention.RetentionNote;
@@ -201,6 +200,7 @@ public final class LearnerPart implements RolePart {
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
         this.repairCalls = new RepairCalls(repairs, store, configuration, scheduler);
+        repairs.informReaders(configuration.reliesOnOtherDisks());
     }
 
     /**
@@ -227,9 +227,6 @@ public final class LearnerPart implements RolePart {
         repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
         PeerHoldings holdings =
                 new PeerHoldings(this::held, log, peers, () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
-        boolean reliesOnOtherDisks = learner.storage().configuration().reliesOnOtherDisks();
-        log.cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
-                () -> holdings.census().lost());
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()));

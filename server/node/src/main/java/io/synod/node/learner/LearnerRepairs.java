@@ -17,6 +17,7 @@ import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.protocol.InstanceRanges;
 import io.synod.repair.RepairSchedule.Subject;
+import io.synod.retention.KeptBeginning;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -66,6 +67,12 @@ public final class LearnerRepairs {
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
                 turn, repairer, walk.scheduler());
         repairer.add(scrubber);
+    }
+
+    /** Lets reads ask what the cluster keeps. It is called once the learner can state its own holding. */
+    void informReaders(boolean reliesOnOtherDisks) {
+        walk.log().cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
+                () -> holdings.census().lost());
     }
 
     /** Takes each change of the store's holes, whoever has met them; null if none is left. */
