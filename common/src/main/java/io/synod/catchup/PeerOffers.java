@@ -38,17 +38,17 @@ public record PeerOffers(long first, @Nullable StoreDamage damage, List<Offer> n
      */
     public List<Long> snapshots(List<Long> stored) {
         Optional<Long> beginning = beginning();
-        Stream<Long> kept = stored.stream().filter(instance -> isFollowed(instance)
-                && instance < beginning.orElse(Long.MAX_VALUE) && (damage == null || instance > damage.last()));
+        Stream<Long> kept =
+                stored.stream().filter(instance -> isFollowed(instance) && instance < beginning.orElse(Long.MAX_VALUE));
         return Stream.concat(kept, beginning.stream()).toList();
     }
 
     /**
-     * Returns the newest checkpoint of each name, if the learner has the log after that checkpoint. A list of skipped
-     * commands needs no log, and is always offered.
+     * Returns the newest checkpoint of each name, if the learner retains the log after that checkpoint. A hole there
+     * hides nothing, since the checkpoint may be the last sound copy. A list of skipped commands needs no log.
      */
     public List<Offer> checkpoints() {
-        return newest.stream().filter(one -> isFollowed(one.instance()) || one.name().startsWith(ObjectLayout.SKIPS))
+        return newest.stream().filter(one -> one.instance() + 1 >= first || one.name().startsWith(ObjectLayout.SKIPS))
                 .toList();
     }
 }

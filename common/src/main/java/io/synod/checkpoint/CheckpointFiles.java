@@ -99,6 +99,12 @@ public final class CheckpointFiles {
         }
     }
 
+    /** Returns whether a file stands for a list of skipped commands that is lost. Such a file is empty. */
+    public static boolean isLostList(Path file) throws IOException {
+        FileName parsed = parseFileName(file.getFileName().toString());
+        return parsed != null && parsed.name().startsWith(ObjectLayout.SKIPS) && Files.size(file) == 0;
+    }
+
     /** Writes a file, whose contents are durable on return, and returns the number of the application's bytes. */
     public static long write(Path file, LearnerSnapshot state, long timeMillis, Application application)
             throws IOException {

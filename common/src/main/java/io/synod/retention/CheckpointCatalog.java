@@ -91,6 +91,10 @@ public final class CheckpointCatalog<C> {
     }
 
     private boolean isValid(Entry<C> entry, LogId log) {
+        if (!entry.log.isKnown()) {
+            // The file of a lost list of skipped commands names no log, and must not pass for no list.
+            return true;
+        }
         // A learner has the former log's id until acceptors name the new log, so that id alone proves nothing.
         return continuation != null && continuation.ends(entry.log)
                 ? entry.instance <= continuation.lastOf(entry.log) : entry.log.equals(log);

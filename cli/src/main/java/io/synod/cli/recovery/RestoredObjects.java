@@ -32,8 +32,14 @@ final class RestoredObjects {
      */
     static List<String> warnings(Backup backup, long first, Continuation continuation) throws IOException {
         List<String> warnings = new ArrayList<>();
+        for (CheckpointFile file : CheckpointFile.among(backup.ownFiles())) {
+            if (CheckpointFiles.isLostList(backup.path().resolve(file.path()))) {
+                warnings.add(objectOf(file.name()) + " had lost its list of skipped commands at instance "
+                        + file.instance() + ", and no copy of it starts without a later list");
+            }
+        }
         checkpoints(backup, continuation).forEach((name, held) -> {
-            String object = "the object '" + name.substring(name.indexOf('/') + 1).replaceAll("\\p{Cc}", "?") + "'";
+            String object = objectOf(name);
             Held newest = held.stream().max(Comparator.comparingLong(Held::instance)).orElseThrow();
             if (name.startsWith(ObjectLayout.SKIPS)) {
                 if (!newest.isTakenOver) {
@@ -45,6 +51,10 @@ final class RestoredObjects {
             }
         });
         return warnings;
+    }
+
+    private static String objectOf(String name) {
+        return "the object '" + name.substring(name.indexOf('/') + 1).replaceAll("\\p{Cc}", "?") + "'";
     }
 
     private static String withoutSnapshot(String object, List<Held> held, long first, long last) {
@@ -62,7 +72,8 @@ final class RestoredObjects {
         Map<String, List<Held>> byName = new TreeMap<>();
         for (CheckpointFile file : CheckpointFile.among(backup.ownFiles())) {
             String name = file.name();
-            if (ObjectLayout.isCheckpointOfObject(name)) {
+            if (ObjectLayout.isCheckpointOfObject(name)
+                    && !CheckpointFiles.isLostList(backup.path().resolve(file.path()))) {
                 // A store that a learner has set aside may include checkpoints of logs that ended earlier.
                 CheckpointFiles.Header header = CheckpointFiles.header(backup.path().resolve(file.path()));
                 boolean isTakenOver = header.instance() <= continuation.lastOf(header.logId());

@@ -175,6 +175,9 @@ public final class CheckpointExchange {
     }
 
     private boolean isLacked(Offer offer) {
+        if (own.isMendedBy(offer)) {
+            return true;
+        }
         String name = offer.name();
         if (ObjectLayout.isCheckpointOfObject(name)) {
             return offer.instance() > own.instanceOf(name) || !own.hasUsable(name);
@@ -203,7 +206,8 @@ public final class CheckpointExchange {
             if (choice.peer.fetching() == null && underWay.add(offer.name())) {
                 choice.peer.beginFetch(offer);
                 effects.add(new ExchangeEffect.Fetch(choice.peer.address(), offer,
-                        !own.hasCopyBefore(offer) && offer.instance() <= own.instanceOf(offer.name())));
+                        !own.hasCopyBefore(offer) && !own.isMendedBy(offer)
+                                && offer.instance() <= own.instanceOf(offer.name())));
             }
         }
     }
@@ -229,7 +233,8 @@ public final class CheckpointExchange {
             if (!unreachable.isEmpty() && problem != null) {
                 return peer.address() + " may have the checkpoint, and does not say: " + problem;
             }
-            if (peer.offers().stream().anyMatch(offer -> unreachable.contains(offer.name()) && isLacked(offer))) {
+            if (peer.offers().stream().anyMatch(offer -> isLacked(offer) && (unreachable.contains(offer.name())
+                    || offer.name().startsWith(ObjectLayout.SKIPS) && demand.names.contains(offer.name())))) {
                 return peer.address() + " has the checkpoint, and does not give it";
             }
         }

@@ -3,6 +3,7 @@ package io.synod.learner.exchange;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,13 +14,14 @@ import java.util.Map;
  * @param first the first instance that the learner retains on its disk
  * @param newest the instance of the newest checkpoint of each name
  * @param copies for each name whose newest checkpoint is the copy of an application's, when the original was stored
+ * @param lost the names whose newest checkpoint is lost. Only a list of skipped commands is still among the newest then
  */
 public record CheckpointHoldings(LogId log, int membership, long first, Map<String, Long> newest,
-        Map<String, Long> copies) {
+        Map<String, Long> copies, List<String> lost) {
 
     /** Describes a learner without copies. */
     public CheckpointHoldings(LogId log, int membership, long first, Map<String, Long> newest) {
-        this(log, membership, first, newest, new LinkedHashMap<>());
+        this(log, membership, first, newest, new LinkedHashMap<>(), List.of());
     }
 
     /** Returns whether the learner has a copy that an offer supersedes, by its instance or else by its time. */
@@ -43,5 +45,12 @@ public record CheckpointHoldings(LogId log, int membership, long first, Map<Stri
     /** Returns whether the learner has a checkpoint of a name, together with the log that the checkpoint needs. */
     boolean hasUsable(String name) {
         return newest.containsKey(name) && (name.startsWith(ObjectLayout.SKIPS) || follows(instanceOf(name)));
+    }
+
+    /** Returns whether an offer makes up for a lost checkpoint. An earlier list of skipped commands does not. */
+    boolean isMendedBy(CheckpointExchange.Offer offer) {
+        long own = instanceOf(offer.name());
+        return lost.contains(offer.name()) && (offer.name().startsWith(ObjectLayout.SKIPS) ? offer.instance() >= own
+                : offer.instance() > own && follows(offer.instance()));
     }
 }

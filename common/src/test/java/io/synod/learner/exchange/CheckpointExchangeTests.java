@@ -273,4 +273,17 @@ class CheckpointExchangeTests {
         assertThat(after(0))
                 .containsExactly(new Answer(2, "this learner has not yet heard what a knows: it has log " + LOG));
     }
+
+    @Test
+    void noCopyBeginsWithoutAListOfSkippedCommandsThatAPeerFailsToGive() {
+        settle();
+        exchange.demand(1, List.of(SKIPS));
+        asksBoth(0);
+        lists("a", new Offer(60, SKIPS));
+        lists("b");
+        assertThat(after(0)).containsExactly(copy("a", 60, SKIPS));
+        exchange.onFetched(copy("a", 60, SKIPS), "it is damaged", nowNanos);
+
+        assertThat(after(0)).contains(new ExchangeEffect.Answer(1, "a has the checkpoint, and does not give it"));
+    }
 }

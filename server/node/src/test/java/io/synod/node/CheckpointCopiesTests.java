@@ -4,10 +4,13 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.checkpoint.CheckpointFiles;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.entry.ObjectLayout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checkpoints of this test are told apart by their sizes. */
 @Tag("slow")
@@ -68,6 +73,34 @@ class CheckpointCopiesTests {
             until(() -> !sizesAt(cluster, COPIER).contains(6L));
             restartCopier(cluster);
             until(() -> sizesAt(cluster, COPIER).equals(List.of(5L)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NAME, ObjectLayout.SKIPS + "seats", ObjectLayout.SNAPSHOTS + "seats"})
+    void aLostCheckpointComesBackThoughAnEarlierOneIsLeft(String name, @TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory,
+                Map.of(NodeType.ACCEPTOR, 1, NodeType.PROPOSER, 1, NodeType.LEARNER, 2))) {
+            byte[] bytes = ObjectLayout.checkpointOf(new byte[16]);
+            for (long instance : List.of(nextInstance(cluster), nextInstance(cluster))) {
+                var _ = cluster.read(COPIER);
+                for (String node : List.of(ORIGIN, COPIER)) {
+                    var _ = cluster.node(node).learner().checkpointCalls().put(name, instance, null,
+                            _ -> new ByteArrayInputStream(bytes));
+                }
+            }
+            Path file = CheckpointFiles.in(directory.resolve(ORIGIN + "/learner/checkpoints")).getLast();
+            cluster.stop(ORIGIN);
+            Files.write(file, new byte[200]);
+            cluster.start(ORIGIN);
+            CheckpointStore store = Objects.requireNonNull(cluster.node(ORIGIN).learner().checkpoints().store());
+            until(() -> store.lostNames().isEmpty());
+            CheckpointFiles.requireReadable(file);
+
+            Files.delete(file);
+            var _ = Objects.requireNonNull(cluster.node(ORIGIN).learner().repairs().scrubber()).request();
+            until(() -> file.toFile().length() > 0);
+            CheckpointFiles.requireReadable(file);
         }
     }
 

@@ -72,6 +72,25 @@ class KeptRetentionTests {
     }
 
     @Test
+    void aDamagedNoteStopsNeitherAStartNorABackupAndLowersNoLimit() throws Exception {
+        String limits = "age=30d,bytes=2GB,instances=10000000";
+        try (InProcessCluster cluster = cluster("learner.retention.age=30d")) {
+            cluster.submit(1);
+            awaitLimits(cluster, FIRST, limits);
+            cluster.stop(FIRST);
+            Files.writeString(note(FIRST), "age=3d");
+
+            cluster.start(FIRST, "learner.retention.age=10d");
+
+            assertThat(cluster.read(FIRST)).isEqualTo(cluster.submitted());
+            assertThat(reported(cluster, FIRST)).isEqualTo(limits);
+            Files.writeString(note(FIRST), "age=3d");
+            var _ = cluster.node(FIRST).learner().backups().take("copy");
+            assertThat(note(FIRST)).content().contains("age=30d");
+        }
+    }
+
+    @Test
     void k3AConfigurationRaisesTheLimitsOfAllLearnersAndLowersNone() throws Exception {
         try (InProcessCluster cluster = cluster()) {
             cluster.submit(1);

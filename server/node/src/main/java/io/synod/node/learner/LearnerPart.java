@@ -98,14 +98,14 @@ public final class LearnerPart implements RolePart {
     private final StreamIndex index;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
-    
+
     private final FailureMessages failureMessages;
     private final LogSummaries summaries;
     private final Trims trims;
     private final ErasureCalls erasures;
     private final Backups backups;
     private final KeptErasures erasureRecord;
-    
+
     private final InheritedErasures inherited;
     private final Eraser eraser;
     private final PeerServer peerServer;
@@ -119,7 +119,7 @@ public final class LearnerPart implements RolePart {
     /**
      * Builds the part, and opens the checkpoints.
      *
-     * @throws StoreUnusableException if a checkpoint is damaged
+     * @throws StoreUnusableException if the checkpoints or the retention cannot be used
      * @throws IOException if the copies of earlier backups cannot be deleted, or the record of erasures read
      */
     public LearnerPart(LearnerHost host, Recovered learner) throws IOException {
@@ -240,7 +240,8 @@ public final class LearnerPart implements RolePart {
         }
         LearnerRetention.Settings settings = learner.storage().configuration().retention();
         LogState state = role().logState();
-        RetentionNote note = storage.note(settings, state.sessions().streams() != null || index.isUsed());
+        RetentionNote note = storage.note(settings, state.retention(),
+                state.sessions().streams() != null || index.isUsed());
         return new KeptRetention(learner.storage().platform().machines().retention(settings, note, state.retention()),
                 storage, role(), scheduler());
     }
@@ -470,9 +471,9 @@ public final class LearnerPart implements RolePart {
         if (retention != null ) {
             retention.stop();
         }
-        
+
         inherited.stop();
-        
+
         eraser.close();
         checkpointCalls.close();
         objects.close();

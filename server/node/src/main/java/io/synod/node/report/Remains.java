@@ -19,7 +19,7 @@ public final class Remains {
 
     /** A restore, a recovery or damage leaves these folders in a data directory. */
     private static final Pattern SET_ASIDE =
-            Pattern.compile("former-\\d+|set-aside[-.].+|damaged-checkpoints|restoring");
+            Pattern.compile("former-\\d+|set-aside[-.].+|restoring");
 
     private Remains() {}
 

@@ -74,6 +74,9 @@ public final class CheckpointNotes {
     public static void markAsCopies(Path directory) throws IOException {
         Set<Copy> copies = new LinkedHashSet<>();
         for (Path file : CheckpointFiles.in(directory)) {
+            if (CheckpointFiles.isLostList(file)) {
+                continue;
+            }
             Checkpoint checkpoint = CheckpointFiles.head(file).entry().contents();
             if (!ObjectLayout.isCheckpointOfObject(checkpoint.name())) {
                 copies.add(Copy.of(checkpoint));

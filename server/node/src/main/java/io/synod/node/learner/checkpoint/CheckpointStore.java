@@ -3,6 +3,7 @@ package io.synod.node.learner.checkpoint;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
+import io.synod.checkpoint.CheckpointFiles.FileName;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
@@ -41,9 +42,10 @@ import org.jspecify.annotations.Nullable;
  * Stores the checkpoints that a {@link CheckpointCatalog} accepts. Each checkpoint is one file, which appears whole or
  * not at all ({@link CheckpointFiles}).
  *
- * <p>A checkpoint that a reader finds damaged is moved out of the directory and is no longer listed. So the learner
- * takes it from another learner, and no learner or retention waits for it. A damaged list of skipped commands stays
- * and keeps failing, because a copy that finds no list would run the commands that the other copies skip.
+ * <p>A checkpoint that is damaged or has vanished is {@linkplain LostCheckpoints lost}, and no longer listed. So the
+ * learner takes it from another learner, and no learner or retention waits for it. A lost list of skipped commands
+ * stays listed and keeps failing until it is replaced, because a copy that finds no list would run the commands that
+ * the other copies skip.
  *
  * <p>Thread-safe.
  */
@@ -52,15 +54,15 @@ public final class CheckpointStore {
     /** The name of the checkpoints' directory in a learner's data directory. */
     public static final String DIRECTORY = BackupLayout.CHECKPOINTS;
 
-    /** The name of the directory, beside the checkpoints' directory, that takes damaged checkpoints. */
-    private static final String DAMAGED = "damaged-checkpoints";
-
     private static final Logger logger = Logger.of(CheckpointStore.class);
     private static final int BUFFER_BYTES = 1 << 16;
     /** The store checks for room before each stretch of this many bytes. */
     private static final int ROOM_BYTES = 1 << 20;
 
     private final Path directory;
+    private final LostCheckpoints lost;
+    /** The lists of skipped commands that are listed, and cannot be read. */
+    private final Set<Checkpoint> lostLists = ConcurrentHashMap.newKeySet();
     private final Supplier<LogId> logId;
     private final LongSupplier room;
     private final LongSupplier wallMillis;
@@ -84,7 +86,7 @@ public final class CheckpointStore {
      * @param wallMillis the time in milliseconds since 1970
      * @param continuation the parts of former logs that this log takes over, within which checkpoints stay valid; null
      *     if there are none
-     * @throws StoreUnusableException if the directory cannot be used, or a checkpoint in it is damaged
+     * @throws StoreUnusableException if the directory cannot be used
      */
     public CheckpointStore(Path directory, int kept, Supplier<LogId> logId, LongSupplier room,
             LongSupplier wallMillis, @Nullable Continuation continuation) {
@@ -95,12 +97,13 @@ public final class CheckpointStore {
         List<Entry<Checkpoint>> found = new ArrayList<>();
         try {
             Files.createDirectories(directory);
+            lost = new LostCheckpoints(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.toList()) {
                     if (file.toString().endsWith(CheckpointFiles.SUFFIX)) {
-                        found.add(CheckpointFiles.head(file).entry());
+                        load(file, found);
                     } else {
-                        Files.delete(file);
+                        Files.deleteIfExists(file);
                     }
                 }
             }
@@ -108,8 +111,26 @@ public final class CheckpointStore {
             notes = CheckpointNotes.read(directory);
             dropDeleted();
         } catch (IOException e) {
-            throw new StoreUnusableException("the checkpoints in " + directory + " cannot be used: " + e.getMessage()
-                    + "; move what is damaged elsewhere", e);
+            throw new StoreUnusableException("the checkpoints in " + directory + " cannot be used: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private void load(Path file, List<Entry<Checkpoint>> found) throws IOException {
+        try {
+            found.add(CheckpointFiles.head(file).entry());
+        } catch (IOException e) {
+            FileName named = CheckpointFiles.parseFileName(file.getFileName().toString());
+            if (named == null || !LostCheckpoints.isDamage(e)) {
+                throw e;
+            }
+            lost.add(file, named, e);
+            if (named.name().startsWith(ObjectLayout.SKIPS)) {
+                // With a length of 0, a download that fails would look like an empty list.
+                Checkpoint list = new Checkpoint(named.name(), named.instance(), LogId.UNKNOWN, 0, 1);
+                lostLists.add(list);
+                found.add(new Entry<>(list.name(), list.instance(), list.logId(), 0, list));
+            }
         }
     }
 
@@ -140,9 +161,12 @@ public final class CheckpointStore {
                     eraseBuffered(checkpoint);
                     withoutValues.add(checkpoint);
                 }
-            } catch (NoSuchFileException e) {
-                logger.debug("The checkpoint {} was deleted during an erasure", checkpoint);
+            } catch (NoSuchFileException | CheckpointFiles.DamagedException e) {
+                logger.debug("The checkpoint {} was deleted, replaced or lost during an erasure", checkpoint);
             }
+        }
+        synchronized (this) {
+            lost.erase();
         }
     }
 
@@ -161,14 +185,17 @@ public final class CheckpointStore {
             });
             synchronized (this) {
                 requireNoInterrupt();
-                Entry<Checkpoint> present = catalog.replacedBy(checkpoint.name(), checkpoint.instance());
-                if (present != null && present.contents().equals(checkpoint)) {
+                if (isInUse(checkpoint)) {
                     StoreFiles.move(file, file(checkpoint.name(), checkpoint.instance()));
                 }
             }
         } finally {
             Files.deleteIfExists(file);
         }
+    }
+
+    private boolean isInUse(Checkpoint checkpoint) {
+        return stored().anyMatch(checkpoint::equals) && !lostLists.contains(checkpoint);
     }
 
     private Path file(String name, long instance) {
@@ -322,6 +349,8 @@ public final class CheckpointStore {
         for (Entry<Checkpoint> gone : added.dropped()) {
             Files.deleteIfExists(file(gone.name(), gone.instance()));
         }
+        lostLists.retainAll(stored().toList());
+        lost.forget(one -> one.name().equals(stored.name()) && one.instance() <= stored.instance());
     }
 
     /** A deletion or an upload may have come while the copy was on its way. */
@@ -346,6 +375,7 @@ public final class CheckpointStore {
     public synchronized void delete(List<CheckpointDeletion> deletions) throws IOException {
         List<CheckpointDeletion> added = deletions.stream().filter(one -> !notes.deletions().contains(one)).toList();
         drop(one -> notes.isCopy(one) && added.stream().anyMatch(deletion -> deletion.outdates(one)));
+        lost.forget(one -> added.stream().anyMatch(gone -> one.equals(new FileName(gone.name(), gone.instance()))));
         notes = notes.withDeletions(added);
         dropDeleted();
     }
@@ -426,9 +456,9 @@ public final class CheckpointStore {
         }
     }
 
-    /** The newest checkpoint of any name at or below an instance; null if there is none. */
+    /** The newest readable checkpoint of any name at or below an instance; null if there is none. */
     public @Nullable Checkpoint atOrBelow(long instance) {
-        return ofLog().filter(checkpoint -> checkpoint.instance() <= instance)
+        return ofLog().filter(checkpoint -> checkpoint.instance() <= instance && !lostLists.contains(checkpoint))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
     }
@@ -447,7 +477,7 @@ public final class CheckpointStore {
     public void writeTo(Checkpoint checkpoint, OutputStream target) throws IOException {
         try {
             CheckpointFiles.writeTo(file(checkpoint.name(), checkpoint.instance()), checkpoint, target);
-        } catch (CheckpointFiles.DamagedException e) {
+        } catch (CheckpointFiles.DamagedException | NoSuchFileException e) {
             setAsideIfDamaged(checkpoint);
             throw e;
         }
@@ -462,7 +492,7 @@ public final class CheckpointStore {
     public LearnerSnapshot state(Checkpoint checkpoint) throws IOException {
         try {
             return CheckpointFiles.head(file(checkpoint.name(), checkpoint.instance())).state();
-        } catch (CheckpointFiles.DamagedException e) {
+        } catch (CheckpointFiles.DamagedException | NoSuchFileException e) {
             setAsideIfDamaged(checkpoint);
             throw e;
         }
@@ -474,32 +504,37 @@ public final class CheckpointStore {
         try {
             CheckpointFiles.requireReadable(file);
             return Files.size(file);
-        } catch (CheckpointFiles.DamagedException e) {
+        } catch (IOException e) {
             setAsideIfDamaged(checkpoint);
-        } catch (NoSuchFileException e) {
-            logger.debug("The checkpoint {} was deleted during a scrub", checkpoint);
+            return checkpoint.bytes();
         }
-        return checkpoint.bytes();
     }
 
-    /** The file is read once more under the lock, because a sound replacement does not fit the former description. */
+    /** The file is read once more under the lock, because it may have been replaced or deleted on purpose. */
     private synchronized void setAsideIfDamaged(Checkpoint checkpoint) throws IOException {
         Path file = file(checkpoint.name(), checkpoint.instance());
         try {
-            CheckpointFiles.requireReadable(file);
-        } catch (CheckpointFiles.DamagedException e) {
-            if (checkpoint.name().startsWith(ObjectLayout.SKIPS)) {
-                logger.error("No copy of an object can start from this learner: {}. Make sure that another learner has"
-                        + " the checkpoint '{}', move that file away, and restart this learner", e.getMessage(),
-                        checkpoint.name());
-                return;
+            if (isInUse(checkpoint)) {
+                CheckpointFiles.requireReadable(file);
             }
-            Path aside = Files.createDirectories(directory.resolveSibling(DAMAGED)).resolve(file.getFileName());
-            StoreFiles.move(file, aside);
-            catalog = catalog.without(checkpoint.name(), checkpoint.instance());
-            logger.error("The checkpoint '{}' is no longer used: {}. It stays as {} until you delete it. An object's"
-                    + " checkpoint is taken from another learner, and any other checkpoint must be stored again",
-                    checkpoint.name(), e.getMessage(), aside);
+        } catch (IOException e) {
+            if (!LostCheckpoints.isDamage(e)) {
+                throw e;
+            }
+            lost.add(file, new FileName(checkpoint.name(), checkpoint.instance()), e);
+            if (checkpoint.name().startsWith(ObjectLayout.SKIPS)) {
+                lostLists.add(checkpoint);
+            } else {
+                catalog = catalog.without(checkpoint.name(), checkpoint.instance());
+            }
         }
+    }
+
+    /** Returns the names whose newest checkpoint is lost, in their order. */
+    public List<String> lostNames() {
+        return Stream.concat(newestOfEach().stream().filter(lostLists::contains).map(Checkpoint::name),
+                lost.all().filter(one -> !one.name().startsWith(ObjectLayout.SKIPS)
+                        && of(one.name()).allMatch(kept -> kept.instance() < one.instance())).map(FileName::name))
+                .distinct().sorted().toList();
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class MissingCheckpoints {
 
     private static final Logger logger = Logger.of(MissingCheckpoints.class);
-    
+
     private static final String STOPPED = "this learner is stopping";
 
     private final CheckpointExchange exchange;
@@ -51,7 +51,7 @@ public final class MissingCheckpoints {
     /** The callers that wait, each for its doubt. */
     private final Map<Long, CompletableFuture<Optional<String>>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong demands = new AtomicLong();
-    
+
     private volatile boolean isStopped;
     /** The membership for which the learner is settled, until the learner has been told. */
     private @Nullable Integer untold;
@@ -128,7 +128,8 @@ public final class MissingCheckpoints {
         }
         LogId own = log.hasFormerName() ? LogId.UNKNOWN : log.logId();
         PeerAddresses peers = calls.addresses().get();
-        CheckpointHoldings holdings = new CheckpointHoldings(own, number, log.firstKept(), newest, copies);
+        CheckpointHoldings holdings =
+                new CheckpointHoldings(own, number, log.firstKept(), newest, copies, store.lostNames());
         for (ExchangeEffect effect : exchange.step(holdings,
                 Need.named(peers.members()), Need.named(peers.removed()), scheduler.nanoTime())) {
             switch (effect) {

@@ -75,7 +75,7 @@ public final class CopyCheck {
     /** Reads a copy as the method above does, except for the files that are not chosen. */
     public static Held read(Path directory, LogEngine engine, Choice choice) throws IOException {
         for (Path checkpoint : CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY))) {
-            if (choice.includes(checkpoint)) {
+            if (choice.includes(checkpoint) && !CheckpointFiles.isLostList(checkpoint)) {
                 CheckpointFiles.requireReadable(checkpoint);
             }
         }

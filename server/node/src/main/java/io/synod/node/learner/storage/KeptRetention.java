@@ -42,11 +42,12 @@ public final class KeptRetention {
 
         /**
          * Returns what the learner begins with.
+         * @param log what the stored log says
          *
          * @param hasStreams whether the stored log is known to have streams
          */
-        public RetentionNote note(LearnerRetention.Settings settings, boolean hasStreams) {
-            RetentionNote stored = files.stored();
+        public RetentionNote note(LearnerRetention.Settings settings, LogRetention log, boolean hasStreams) {
+            RetentionNote stored = files.storedOrRebuilt(log);
             if (stored != null) {
                 return stored;
             }

@@ -1,6 +1,8 @@
 package io.synod.node.learner.storage;
 
 import io.synod.cluster.RetentionLimits;
+import io.synod.learner.state.LogRetention;
+import io.synod.logging.Logger;
 import io.synod.protocol.ChosenLimits;
 import io.synod.retention.RetentionNote;
 import io.synod.runtime.storage.StoreUnusableException;
@@ -16,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * The files in which a learner remembers its retention, in the folder of its store. The file {@code retention} has the
  * limits that the learner runs with; version 0.4.0 reads it too, and backups carry it. The file {@code configured} has
  * the configuration that has had its effect, or the word {@code new} while the learner does not know the cluster's
- * limits. Not thread-safe.
+ * limits. Thread-safe.
  */
 public final class RetentionFiles {
+
+    private static final Logger logger = Logger.of(RetentionFiles.class);
 
     private static final String CONFIGURED = "store/configured";
     private static final String NEW = "new";
@@ -26,7 +30,9 @@ public final class RetentionFiles {
     private final Path directory;
 
     /** Null if the store has instances and no note, as those of version 0.3.0 and earlier. */
-    private @Nullable RetentionNote stored;
+    private volatile @Nullable RetentionNote stored;
+    /** Why the note could not be read at the start; null if it could. */
+    private volatile @Nullable Exception damage;
 
     private RetentionFiles(Path directory) {
         this.directory = directory;
@@ -38,7 +44,7 @@ public final class RetentionFiles {
      * @param directory the learner's data directory
      * @param configured the limits that the learner's configuration names
      * @param isEmpty whether the store has no instance
-     * @throws StoreUnusableException if a file cannot be written, or is needed and damaged
+     * @throws StoreUnusableException if a file cannot be written
      */
     public static RetentionFiles open(Path directory, RetentionLimits configured, boolean isEmpty) {
         return StoreOpening.open(directory, () -> {
@@ -51,12 +57,8 @@ public final class RetentionFiles {
                     first = new RetentionNote(configured.toChosen().or(before), null, false);
                 }
             } catch (IOException | IllegalArgumentException e) {
-                if (!configured.isComplete()) {
-                    throw new StoreUnusableException(note(directory) + ", which has the retention that this learner"
-                            + " last ran with, cannot be used: " + e.getMessage() + "; start the learner once with all"
-                            + " of paxos.learner.retention.age, .bytes and .instances set", e);
-                }
-                first = new RetentionNote(configured.toChosen(), null, false);
+                files.damage = e;
+                first = configured.isComplete() ? new RetentionNote(configured.toChosen(), null, false) : null;
             }
             try {
                 if (first != null) {
@@ -91,8 +93,49 @@ public final class RetentionFiles {
         return stored;
     }
 
+    /**
+     * Returns what the files say. In place of a damaged note, the learner begins with the policy in its log, and
+     * settles as a new member does. That lowers no limit, since each learner raises the policy to its own (rule K4).
+     *
+     * @throws StoreUnusableException if the note is damaged and the log has no policy, so any limit would be a guess
+     */
+    @Nullable
+    RetentionNote storedOrRebuilt(LogRetention log) {
+        Exception why = damage;
+        if (stored != null || why == null) {
+            return stored;
+        }
+        if (!log.isInLog()) {
+            throw new StoreUnusableException(note(directory) + ", which has the retention that this learner"
+                    + " last ran with, cannot be used: " + why.getMessage() + "; start the learner once with all"
+                    + " of paxos.learner.retention.age, .bytes and .instances set", why);
+        }
+        logger.error("{} cannot be used ({}), so this learner takes the cluster's retention from the log",
+                note(directory), why.getMessage());
+        try {
+            store(new RetentionNote(log.policy().limits(), null, false));
+        } catch (IOException e) {
+            throw new StoreUnusableException(note(directory) + " cannot be written: " + e, e);
+        }
+        return stored;
+    }
+
+    /** Writes the note again if it was damaged while the learner ran. */
+    public synchronized void mend() throws IOException {
+        RetentionNote known = stored;
+        try {
+            var unused = checked(directory);
+        } catch (IOException e) {
+            if (known == null) {
+                throw e;
+            }
+            logger.error("The note of retention is written anew: {}", e.getMessage());
+            StoreFiles.write(note(directory), RetentionLimits.of(known.kept()).toNote());
+        }
+    }
+
     /** Writes the files that differ. They are durable on return. A crash between the two leaves the note unsettled. */
-    public void store(RetentionNote next) throws IOException {
+    public synchronized void store(RetentionNote next) throws IOException {
         RetentionNote before = stored;
         if (!next.isSettled() && !next.isCarried() && (before == null || before.isSettled() || before.isCarried())) {
             StoreFiles.write(directory.resolve(CONFIGURED), List.of(NEW));

@@ -8,6 +8,7 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ final class StoreNotes {
 
     private static final Logger log = Logger.of(DurableLearnerStore.class);
 
+    private static final String UNREADABLE = "unreadable";
     private static final Pattern HOLES = Pattern.compile("\\[([0-9,-]+)] ");
 
     private final Path path;
@@ -39,14 +41,43 @@ final class StoreNotes {
      * Reads the notes.
      *
      * @param path the learner's data directory
-     * @throws IOException if a note cannot be read or understood
+     * @throws IOException if the note of a doubt cannot be read or understood
      */
     StoreNotes(Path path, StoreDirectory directory) throws IOException {
         this.path = path;
-        unreadable = directory.file("unreadable");
+        unreadable = directory.file(UNREADABLE);
         suspect = directory.file("doubted");
-        damageNoted = readDamage(unreadable);
         suspectNoted = readSuspectLog(suspect);
+        try {
+            damageNoted = readDamage(unreadable);
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            log.error("The note of the store's holes is dropped, and a new scrub finds them again: {}", e.getMessage());
+            // What the scrub and backups have checked so far may have those holes.
+            for (String name : List.of("scrub", "checked-files", UNREADABLE)) {
+                Files.deleteIfExists(directory.file(name));
+            }
+        }
+    }
+
+    /** Returns the holes that are noted in the folder of a store. */
+    static InstanceRanges holesIn(Path store) throws IOException {
+        return StoreDamage.holesOf(readDamage(store.resolve(UNREADABLE)));
+    }
+
+    /** Notes the damage in the folder of a store; null for none. */
+    static void note(Path store, @Nullable StoreDamage damage) throws IOException {
+        write(store.resolve(UNREADABLE), damage);
+    }
+
+    private static void write(Path file, @Nullable StoreDamage damage) throws IOException {
+        if (damage == null) {
+            Files.deleteIfExists(file);
+        } else {
+            StoreFiles.write(file, List.of(Long.toString(damage.first()), Long.toString(damage.last()),
+                    "[" + damage.holes() + "] " + oneLine(damage.what())));
+        }
     }
 
     /** Returns the noted damage; null if none was noted. */
@@ -105,11 +136,8 @@ final class StoreNotes {
     /** Notes damage and doubts for the next start. The next call repeats a failed note, which is logged once. */
     void update(@Nullable StoreDamage damage, @Nullable SuspectLog why) {
         try {
-            if (damage == null && damageNoted != null) {
-                Files.deleteIfExists(unreadable);
-            } else if (damage != null && !damage.equals(damageNoted)) {
-                StoreFiles.write(unreadable, List.of(Long.toString(damage.first()), Long.toString(damage.last()),
-                        "[" + damage.holes() + "] " + oneLine(damage.what())));
+            if (!Objects.equals(damage, damageNoted)) {
+                write(unreadable, damage);
             }
             damageNoted = damage;
             if (why != null && !why.equals(suspectNoted)) {

@@ -14,22 +14,24 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.retention.ObjectBase;
 import io.synod.retention.ObjectTails;
-import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.storage.StoreFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** F30: a checkpoint with a flipped bit is named, and is neither served nor carried into the next checkpoint. */
 class CheckpointFlipsTests {
 
     private static final String NAME = ObjectLayout.SNAPSHOTS + "books";
-    private static final String REMEDY = "move what is damaged elsewhere";
 
     private static CheckpointStore open(Path learner) {
         return new CheckpointStore(learner.resolve(CheckpointStore.DIRECTORY), 1, () -> StoreRig.LOG,
@@ -45,7 +47,7 @@ class CheckpointFlipsTests {
     }
 
     @Test
-    void aFlipInAnyByteOfACheckpointOrItsTailRefusesTheStartOrSetsItAside(@TempDir Path directory) throws IOException {
+    void aFlipInAnyByteOfACheckpointOrItsTailSetsItAside(@TempDir Path directory) throws IOException {
         Path whole = directory.resolve("whole");
         CheckpointStore store = open(whole);
         store.put(NAME, state(10), new ByteArrayInputStream(ObjectLayout.checkpointOf(new byte[16])));
@@ -58,22 +60,18 @@ class CheckpointFlipsTests {
 
     private static void startAndRead(BitFlips.Flip flip) {
         CheckpointStore store;
-        try {
-            store = open(flip.directory());
-        } catch (StoreUnusableException e) {
-            flip.requireNamedIn(e, REMEDY);
-            return;
-        }
-        Checkpoint listed = Objects.requireNonNull(store.newest(NAME));
         ByteArrayOutputStream served = new ByteArrayOutputStream();
         try (Logged logged = new Logged(CheckpointStore.class.getName())) {
-            assertThatThrownBy(() -> {
-                if (flip.bit() % 2 == 0) {
-                    store.writeTo(listed, served);
-                } else {
-                    appendTail(store, listed.instance());
-                }
-            }).hasMessage(flip.file() + " is damaged");
+            store = open(flip.directory());
+            for (Checkpoint listed : store.all()) {
+                assertThatThrownBy(() -> {
+                    if (flip.bit() % 2 == 0) {
+                        store.writeTo(listed, served);
+                    } else {
+                        appendTail(store, listed.instance());
+                    }
+                }).hasMessage(flip.file() + " is damaged");
+            }
             assertThat(logged.text()).contains(flip.file() + " is damaged", "another learner");
         }
         assertThat(served.size()).isZero();
@@ -83,20 +81,63 @@ class CheckpointFlipsTests {
         assertThat(flip.directory().resolve("damaged-checkpoints").resolve(flip.file().getFileName())).exists();
     }
 
-    @Test
-    void aDamagedListOfSkippedCommandsIsNeverTakenForNoList(@TempDir Path directory) throws IOException {
-        CheckpointStore store = open(directory);
-        Checkpoint skips = store.put(ObjectLayout.SKIPS + "books", state(10), new ByteArrayInputStream(new byte[99]));
-        Path file = CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY)).getFirst();
-        StoreRig.flipBit(file, Files.size(file) - 30);
+    private static Path newestFile(Path directory) throws IOException {
+        return CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY)).getLast();
+    }
 
-        try (Logged logged = new Logged(CheckpointStore.class.getName())) {
-            assertThatThrownBy(() -> store.writeTo(skips, new ByteArrayOutputStream()))
-                    .hasMessage(file + " is damaged");
-            assertThat(logged.text()).contains(file + " is damaged", "move that file away");
+    /** The offset is that of the flipped byte; -1 deletes the file. */
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 5, 100})
+    void aLostListOfSkippedCommandsIsNeverTakenForNoList(int offset, @TempDir Path directory) throws IOException {
+        String name = ObjectLayout.SKIPS + "books";
+        CheckpointStore store = open(directory);
+        Checkpoint skips = store.put(name, state(10), new ByteArrayInputStream(new byte[99]));
+        if (offset < 0) {
+            Files.delete(newestFile(directory));
+        } else {
+            StoreRig.flipBit(newestFile(directory), offset);
         }
-        assertThat(store.all()).containsExactly(skips);
-        assertThat(open(directory).all()).containsExactly(skips);
+        var _ = store.check(skips);
+
+        CheckpointStore restarted = open(directory);
+        for (CheckpointStore one : List.of(store, restarted)) {
+            one.eraseBuffered();
+            assertThat(one.lostNames()).containsExactly(name);
+            assertThat(one.atOrBelow(10)).isNull();
+            Checkpoint listed = Objects.requireNonNull(one.newest(name));
+            assertThatThrownBy(() -> one.writeTo(listed, new ByteArrayOutputStream())).isInstanceOf(IOException.class);
+        }
+        restarted.putCopy(name, state(10), 0, new ByteArrayInputStream(new byte[99]));
+        assertThat(restarted.lostNames()).isEmpty();
+        assertThat(directory.resolve("damaged-checkpoints")).isEmptyDirectory();
+    }
+
+    @Test
+    void anErasureThatMeetsDamageLeavesNoByteOfTheCheckpoint(@TempDir Path directory) throws IOException {
+        CheckpointStore store = open(directory);
+        store.put("books", state(10), new ByteArrayInputStream(new byte[99]));
+        StoreRig.flipBit(newestFile(directory), 5);
+
+        store.eraseBuffered();
+
+        assertThat(StoreFiles.bytesBelow(directory)).isZero();
+        assertThat(open(directory).lostNames()).containsExactly("books");
+        store.delete("books", 10);
+        assertThat(store.lostNames()).isEmpty();
+    }
+
+    @Test
+    void aCheckpointThatWasDeletedOnPurposeIsNotLostAndDamagedNotesStopNoStart(@TempDir Path directory)
+            throws IOException {
+        CheckpointStore store = open(directory);
+        Checkpoint deleted = store.put("books", state(10), new ByteArrayInputStream(new byte[99]));
+        store.delete("books", 10);
+        store.delete("cars", 10);
+        var _ = store.check(deleted);
+        assertThat(store.lostNames()).isEmpty();
+
+        StoreRig.flipBit(directory.resolve("checkpoint-notes"), 12);
+        assertThat(open(directory).deletions()).containsExactly(store.deletions().getLast());
     }
 
     @Test

@@ -139,21 +139,26 @@ class LearnerFlipsTests {
     }
 
     @Test
-    void aFlipInANoteOfDamageNeverMakesTheStoreSound() throws IOException {
+    void aFlipInANoteNeverLiftsADoubtOrDropsAHoleSilently() throws IOException {
         try (StoreDirectory store = StoreDirectory.open(killed, StoreRig.identity("test", 0), RocksLogTable::make)) {
             new StoreNotes(killed, store).update(new StoreDamage(3, 5, "a checksum differs"),
                     new SuspectLog(LearnerStopped.Reason.HASH_DIFFERS, "instance 7 differs"));
         }
         BitFlips doubts = new BitFlips(killed, flip -> {
-            try (StoreRig rig = StoreRig.open(flip.directory())) {
-                assertThat(rig.recovered.damage()).isNotNull();
+            try (Logged logged = new Logged(DurableLearnerStore.class.getName());
+                    StoreRig rig = StoreRig.open(flip.directory())) {
+                if (rig.recovered.damage() == null) {
+                    assertThat(logged.text()).contains(flip.file().toString(), "a new scrub");
+                }
                 assertThat(rig.recovered.suspectLog()).isNotNull();
             } catch (StoreUnusableException e) {
+                assertThat(flip.file()).hasFileName("doubted");
                 flip.requireNamedIn(e, REMEDY);
             }
         });
         doubts.inEach(Set.of(FileKind.DOUBT));
         doubts.at(killed.resolve("store/doubted"), 7);
+        doubts.at(killed.resolve("store/unreadable"), 7);
 
         try (StoreDirectory store = StoreDirectory.open(killed, StoreRig.identity("test", 0), RocksLogTable::make)) {
             store.markFailed(new IOException("EIO"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.RetentionLimits;
+import io.synod.learner.state.LogRetention;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.protocol.ChosenLimits;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RetentionFlipsTests {
 
     @Test
-    void aFlipInAnyByteOfTheNoteRefusesTheStartOrChangesNoLimit(@TempDir Path directory) throws IOException {
+    void belowLevelFiveAFlipRefusesTheStartOrChangesNoLimit(@TempDir Path directory) throws IOException {
         Path whole = directory.resolve("whole");
         Files.createDirectories(whole.resolve("store"));
         var _ = RetentionFiles.open(whole, RetentionLimits.DEFAULTS, true);
@@ -29,7 +30,8 @@ class RetentionFlipsTests {
         new BitFlips(whole, flip -> {
             RetentionNote note;
             try {
-                note = RetentionFiles.open(flip.directory(), RetentionLimits.NONE, false).stored();
+                note = RetentionFiles.open(flip.directory(), RetentionLimits.NONE, false)
+                        .storedOrRebuilt(LogRetention.NONE);
             } catch (StoreUnusableException e) {
                 flip.requireNamedIn(e, "start the learner once with all of");
                 return;
@@ -45,7 +47,8 @@ class RetentionFlipsTests {
         Path note = directory.resolve(RetentionLimits.NOTE);
         Files.createSymbolicLink(note, note);
 
-        assertThatThrownBy(() -> RetentionFiles.open(directory, RetentionLimits.NONE, false))
+        assertThatThrownBy(() -> RetentionFiles.open(directory, RetentionLimits.NONE, false)
+                .storedOrRebuilt(LogRetention.NONE))
                 .isInstanceOf(StoreUnusableException.class).hasMessageContaining(note.toString());
     }
 
