@@ -1,6 +1,7 @@
 package io.synod.answer;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a copy.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param log the log
  */
 @JsonDoc(name = "Backup")
+@OmitsNull
 public record BackupManifest(
         String cluster,
         int learner,
@@ -17,4 +19,6 @@ public record BackupManifest(
         @JsonDoc("The first instance in the copy; 0 if the copy was not read") long first,
         @JsonDoc("The last instance that is certainly in the copy") long instance,
         @JsonDoc("The value of paxos.cluster.continues for a log that begins from this copy") String continues,
-        List<BackupFile> files) {}
+        List<BackupFile> files,
+        @JsonDoc(value = "The instances that the copy lacks between its first and its last, as in 4-7,12",
+                optional = true) @Nullable String holes) {}

@@ -1,5 +1,6 @@
 package io.synod.backup;
 
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.io.StringReader;
@@ -22,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param first the first instance; 0 if it is not known
  * @param files each file by its path below the learner's directory; empty if the files are not listed
  * @param topology the cluster's members and quorums; null if they are not known
+ * @param holes the instances between the first and the last that the backup lacks
  */
 public record BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files,
-        @Nullable Topology topology) {
+        @Nullable Topology topology, InstanceRanges holes) {
 
     /** The name of the note's file. */
     public static final String FILE = "backup.properties";
@@ -39,9 +41,9 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         files.keySet().forEach(BackupNote::requireInside);
     }
 
-    /** Makes a note without the cluster's topology. */
+    /** Makes a note without holes, and without the cluster's topology. */
     public BackupNote(String cluster, int learner, Continuation continues, long first, Map<String, FileSum> files) {
-        this(cluster, learner, continues, first, files, null);
+        this(cluster, learner, continues, first, files, null, InstanceRanges.NONE);
     }
 
     private static void requireInside(String file) {
@@ -85,7 +87,8 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
                 Integer.parseInt(properties.getProperty("learner", "")),
                 continuation(properties.getProperty("continues"), properties.getProperty("log", ""),
                         properties.getProperty("instance", "")),
-                Long.parseLong(properties.getProperty("first", "0")), files, Topology.read(properties));
+                Long.parseLong(properties.getProperty("first", "0")), files, Topology.read(properties),
+                InstanceRanges.parse(properties.getProperty("holes", "")));
     }
 
     private static void requireWhole(String text, @Nullable String format) {
@@ -122,6 +125,9 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         properties.setProperty("log", continues.log().toString());
         properties.setProperty("instance", Long.toString(continues.instance()));
         files.forEach((path, sum) -> properties.setProperty(LISTED + path, sum.bytes() + " " + sum.sha256()));
+        if (!holes.isEmpty()) {
+            properties.setProperty("holes", holes.toString());
+        }
         if (topology != null) {
             topology.write(properties);
         }
@@ -133,17 +139,26 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
 
     /** Returns a copy of this note with another first instance. */
     public BackupNote beginningAt(long instance) {
-        return new BackupNote(cluster, learner, continues, instance, files, topology);
+        return new BackupNote(cluster, learner, continues, instance, files, topology, holes);
     }
 
     /** Returns a copy of this note with another topology of the cluster. */
     public BackupNote withTopology(@Nullable Topology newTopology) {
-        return new BackupNote(cluster, learner, continues, first, files, newTopology);
+        return new BackupNote(cluster, learner, continues, first, files, newTopology, holes);
+    }
+
+    public BackupNote withHoles(InstanceRanges lacked) {
+        return new BackupNote(cluster, learner, continues, first, files, topology, lacked);
+    }
+
+    /** Returns the instances that the backup has, or may have if its first instance is not known. */
+    public InstanceRanges instances() {
+        return InstanceRanges.of(Math.max(1, first), continues.instance()).minus(holes);
     }
 
     /** Returns a copy without the list of files. Checksums of unchecked files would vouch for damaged bytes. */
     public BackupNote withoutFiles() {
-        return new BackupNote(cluster, learner, continues, first, Map.of(), topology);
+        return new BackupNote(cluster, learner, continues, first, Map.of(), topology, holes);
     }
 
     /**
@@ -167,6 +182,11 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
     /** Describes the backup's instances in words for the operator. */
     public String extent() {
         return "log " + continues.log() + (first > 1 ? " from instance " + first : "") + " up to instance "
-                + continues.instance();
+                + continues.instance() + exceptHoles();
+    }
+
+    /** Returns the words that name the holes after an extent; empty if there is none. */
+    public String exceptHoles() {
+        return holes.isEmpty() ? "" : " except for " + holes.inWords();
     }
 }

@@ -7,6 +7,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ContainerMemory;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
@@ -34,7 +35,7 @@ public final class BackupCheck {
 
     private static final String READER = "io.synod.node.learner.storage.CopyCheck";
     private static final int DAMAGED = 3;
-    private static final Pattern HELD = Pattern.compile("^(\\w+) (\\d+) (\\d+)$", Pattern.MULTILINE);
+    private static final Pattern HELD = Pattern.compile("^(\\w+) (\\d+) (\\d+) ?([\\d,-]*)$", Pattern.MULTILINE);
     private static final Pattern LEVEL = Pattern.compile("^level (\\d+) (true|false)$", Pattern.MULTILINE);
     private static final int FAULTS_NAMED_MAX = 5;
 
@@ -114,7 +115,7 @@ public final class BackupCheck {
             throw damaged(called, "it should hold " + backup.note().extent() + ", and holds log " + held.group(1)
                     + " up to instance " + held.group(3));
         }
-        return backup.note().beginningAt(Long.parseLong(held.group(2)));
+        return backup.note().beginningAt(Long.parseLong(held.group(2))).withHoles(InstanceRanges.parse(held.group(4)));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.retention.Holding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +70,8 @@ public final class BackupCommand implements Callable<Integer> {
 
     @SuppressWarnings("NullAway.Init") // set at the start of the call
     private Progress progress;
+    /** The copy of the latest attempt. */
+    private @Nullable LearnerCopy tried;
 
     @Override
     public Integer call() throws IOException {
@@ -93,6 +96,19 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private String backUp(BackupDirectory directory) throws IOException {
+        try {
+            return attempt(directory, false);
+        } catch (CommandFailure e) {
+            if (tried == null || !tried.hasMetDamage()) {
+                throw e;
+            }
+            // The learner knows of its damage now, so it has healed, or says that it holds less than another.
+            say("the backup begins again, since " + e.getMessage());
+            return attempt(directory, true);
+        }
+    }
+
+    private String attempt(BackupDirectory directory, boolean isLast) throws IOException {
         ClusterFile file = cluster.read();
         ServiceCalls calls = cluster.calls(file);
         // The slowest learner may be the only one with the whole log, so each is waited for.
@@ -108,7 +124,10 @@ public final class BackupCommand implements Callable<Integer> {
                 LearnerCopy copy = new LearnerCopy(rest, progress);
                 OnSignal _ = OnSignal.undo(copy::close)) {
             directory.prepare();
-            Gathered gathered = gather(directory, copy, rest, holdings);
+            tried = copy;
+            Holding stated = holdings.statedAt(rest);
+            BackupNote offered = copy.take(stated != null && (isLast || !stated.holes().isEmpty()));
+            Gathered gathered = gather(directory, copy, offered, rest, holdings);
             BackupNote note = gathered.note().withTopology(shape);
             BackupOverwrite overwrite = gathered.overwrite();
             if (overwrite.loss() != Loss.NOTHING) {
@@ -123,7 +142,7 @@ public final class BackupCommand implements Callable<Integer> {
                 directory.replace(note, keeps, copy.durable());
             }
             return target + " holds log " + note.continues().log() + " up to instance " + note.continues().instance()
-                    + "; " + copy.travelled() + " bytes travelled";
+                    + note.exceptHoles() + "; " + copy.travelled() + " bytes travelled";
         }
     }
 
@@ -137,9 +156,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** Gathers a new backup. If the backup may not replace the former one, its files are deleted. */
-    private Gathered gather(BackupDirectory directory, LearnerCopy copy, JsonCalls rest, ReportedLogs holdings)
-            throws IOException {
-        BackupNote offered = copy.take();
+    private Gathered gather(BackupDirectory directory, LearnerCopy copy, BackupNote offered, JsonCalls rest,
+            ReportedLogs holdings) throws IOException {
         Cut cut = requireAllowed(directory, offered, holdings);
         try {
             Backup gathered = copy.gather(offered, directory.learner(), directory.beginGathering());
@@ -174,6 +192,10 @@ public final class BackupCommand implements Callable<Integer> {
             say("warning: the copy of learner " + next.learner() + " lacks the instances before " + next.first()
                     + ", which the cluster's present policy does not explain; "
                     + (others.isEmpty() ? "no other learner has them" : String.join(", and ", others)));
+        }
+        if (!next.holes().isEmpty()) {
+            say("warning: the copy of learner " + next.learner() + " lacks " + next.holes().inWords()
+                    + ", which that learner has lost and no other has given back; 'synod status' says more");
         }
         if (keepFormer) {
             return cut;

@@ -1,6 +1,8 @@
 package io.synod.cli.backup;
 
 import io.synod.backup.BackupNote;
+import io.synod.backup.FileSum;
+import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,11 @@ record BackupOverwrite(Loss loss, String words) {
         if (next.beginsAfter(note) && cut != Cut.POLICY && !former.isOfSameStoreAs(next)) {
             return new BackupOverwrite(Loss.INSTANCES, both + ", in another store that begins later");
         }
+        InstanceRanges onlyHere = next.holes().intersection(note.instances());
+        if (!onlyHere.isEmpty()) {
+            return new BackupOverwrite(Loss.INSTANCES, "the former backup has " + onlyHere.inWords()
+                    + ", which the learner has lost and 'synod repair --from' gives back");
+        }
         List<String> foreign = former.foreignFiles();
         if (!foreign.isEmpty()) {
             return new BackupOverwrite(Loss.UNKNOWN,
@@ -72,7 +79,9 @@ record BackupOverwrite(Loss loss, String words) {
         if (next.beginsAfter(note) && cut == Cut.DOUBTFUL) {
             return new BackupOverwrite(Loss.UNKNOWN, both + ", which may be less than the cluster keeps");
         }
-        List<String> lacked = CheckpointFile.notSuperseded(former.present(), next.files().keySet());
+        List<String> lacked = CheckpointFile.notSuperseded(former.present().stream()
+                .filter(file -> !isEmpty(note, file)).toList(),
+                next.files().keySet().stream().filter(file -> !isEmpty(next, file)).toList());
         if (!lacked.isEmpty()) {
             return new BackupOverwrite(Loss.CHECKPOINTS, "the former backup has " + String.join(", ", lacked)
                     + ", and the learner has no checkpoint of the same name that is at least as recent");
@@ -81,5 +90,11 @@ record BackupOverwrite(Loss loss, String words) {
                 ? new BackupOverwrite(Loss.EXPIRED,
                         "the learner's retention has dropped the instances before " + next.first())
                 : HARMLESS;
+    }
+
+    /** The file of a list of skipped commands is empty if the learner has lost that list. */
+    private static boolean isEmpty(BackupNote note, String file) {
+        FileSum sum = note.files().get(file);
+        return sum != null && sum.bytes() == 0;
     }
 }

@@ -1,6 +1,6 @@
 package io.synod.cli.backup;
 
-/** Says why a learner's log begins where it does. A store does not record that, so {@link ReportedLogs} infers it. */
+/** Says why a learner's log begins where it does, as far as its holding tells. */
 enum Cut {
     /** The learner has the whole log, or as much as a limit of the cluster's policy allows. */
     POLICY,

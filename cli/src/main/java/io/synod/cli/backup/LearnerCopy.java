@@ -2,6 +2,8 @@ package io.synod.cli.backup;
 
 import io.synod.answer.BackupFile;
 import io.synod.answer.BackupManifest;
+import io.synod.answer.Problem;
+import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.BackupNote;
 import io.synod.backup.FileSum;
@@ -10,6 +12,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -50,6 +53,7 @@ final class LearnerCopy implements AutoCloseable {
     private final String name = UUID.randomUUID().toString();
     private volatile boolean asked;
     private long travelled;
+    private boolean hasMetDamage;
 
     /** @param rest calls the learner */
     LearnerCopy(JsonCalls rest, Progress progress) {
@@ -59,19 +63,21 @@ final class LearnerCopy implements AutoCloseable {
 
     /**
      * Asks the learner to make the copy.
+     * @param withHoles whether a copy with holes will do; a learner of 0.5.0 refuses that parameter
      *
      * @return the learner's description of the copy; an earlier build leaves the checksums empty
      */
-    BackupNote take() {
+    BackupNote take(boolean withHoles) {
         try (var _ = progress.during(() -> "the learner checks its new files")) {
             // This short call notices a halted learner long before the next call would time out.
             rest.get("/actuator/health/liveness", ANSWER_MAX);
             asked = true;
-            JsonCalls.Answer answer = ask();
+            JsonCalls.Answer answer = ask(withHoles);
             if (answer.isOk()) {
                 return note(answer.as(BackupManifest.class));
             }
             asked = false;
+            hasMetDamage = answer.as(Problem.class).type() == ProblemType.DAMAGED;
             throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
                     rest.name() + " makes no copy: " + answer.problem());
         } catch (IOException e) {
@@ -80,10 +86,11 @@ final class LearnerCopy implements AutoCloseable {
     }
 
     /** Another learner would not help, since all learners carry out an erasure at the same time. */
-    private JsonCalls.Answer ask() throws IOException {
+    private JsonCalls.Answer ask(boolean withHoles) throws IOException {
         String said = "";
         for (int tries = 1;; tries++) {
-            JsonCalls.Answer answer = rest.post(ENDPOINT, "{\"copy\":\"" + name + "\"}", COPY_MAX);
+            JsonCalls.Answer answer = rest.post(ENDPOINT,
+                    "{\"copy\":\"" + name + "\"" + (withHoles ? ",\"holes\":true}" : "}"), COPY_MAX);
             if (answer.status() != HttpURLConnection.HTTP_UNAVAILABLE || tries == TRIES_MAX) {
                 return answer;
             }
@@ -106,7 +113,8 @@ final class LearnerCopy implements AutoCloseable {
             }
             Continuation continues = BackupNote.continuation(copy.continues().isEmpty() ? null : copy.continues(),
                     copy.log(), Long.toString(copy.instance()));
-            return new BackupNote(copy.cluster(), copy.learner(), continues, copy.first(), files);
+            return new BackupNote(copy.cluster(), copy.learner(), continues, copy.first(), files)
+                    .withHoles(InstanceRanges.parse(Objects.toString(copy.holes(), "")));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.FAILED,
                     "the answer of " + rest.name() + " describes no backup: " + e.getMessage(), e);
@@ -153,7 +161,8 @@ final class LearnerCopy implements AutoCloseable {
             }
         }
         return new Backup(target,
-                new BackupNote(offered.cluster(), offered.learner(), offered.continues(), offered.first(), files));
+                new BackupNote(offered.cluster(), offered.learner(), offered.continues(), offered.first(), files)
+                        .withHoles(offered.holes()));
     }
 
     private static boolean reuse(Path before, FileSum sum, Path to) throws IOException {
@@ -181,6 +190,7 @@ final class LearnerCopy implements AutoCloseable {
         JsonCalls.Answer answer = rest.download(ENDPOINT + "/" + file + "?copy=" + name,
                 body -> written.set(FileSum.ofCopy(body, to)), SILENCE_MAX);
         if (answer.status() == HttpURLConnection.HTTP_CONFLICT) {
+            hasMetDamage = true;
             throw new CommandFailure(ExitStatus.REFUSED, rest.name() + " makes no copy: " + answer.problem());
         }
         FileSum sum = written.get();
@@ -216,6 +226,11 @@ final class LearnerCopy implements AutoCloseable {
     /** Returns the gathered files that need no sync, since the former backup has made them durable. */
     Set<Path> durable() {
         return durable;
+    }
+
+    /** Returns whether the learner has refused the copy, or one of its files, because of damage. */
+    boolean hasMetDamage() {
+        return hasMetDamage;
     }
 
     /** Returns how many bytes were downloaded from the learner. */

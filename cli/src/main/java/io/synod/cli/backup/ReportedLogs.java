@@ -1,17 +1,22 @@
 package io.synod.cli.backup;
 
 import io.synod.backup.BackupNote;
-import io.synod.cli.backup.ReportedLog.Size;
 import io.synod.cli.backup.ReportedLog.Stored;
 import io.synod.cli.backup.ReportedLog.Untold;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
+import io.synod.cli.remote.NodeView;
 import io.synod.cli.remote.Roster;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.ChosenLimits.Kind;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
+import io.synod.retention.Holding;
 import io.synod.retention.Retention;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,8 +43,8 @@ final class ReportedLogs {
         this.roster = roster;
         this.calls = calls;
         for (NodeResponse learner : roster.learners()) {
-            held.put(learner.node(),
-                    learner.isSilent() ? Untold.UNHEARD : ReportedLog.at(new JsonCalls(learner, calls)));
+            held.put(learner.node(), learner.isSilent() ? Untold.UNHEARD
+                    : ReportedLog.of(learner.view(), new JsonCalls(learner, calls), 1));
         }
     }
 
@@ -48,6 +53,7 @@ final class ReportedLogs {
         List<NodeResponse> onDisk = roster.learners().stream().filter(one -> of(one) != Untold.IN_MEMORY).toList();
         List<NodeResponse> serving = onDisk.stream().filter(roster::serves)
                 .sorted(Comparator.<NodeResponse, Fit>comparing(one -> fit(of(one), former))
+                        .thenComparingLong(one -> holes(of(one)).count())
                         // The cuts of one policy differ a little, which is no reason to fetch all files anew.
                         .thenComparingLong(
                                 one -> isSourceOf(former, one) && cut(of(one)) != Cut.NOT_POLICY ? 0 : first(of(one)))
@@ -60,19 +66,33 @@ final class ReportedLogs {
         return held.getOrDefault(learner.node(), Untold.UNHEARD);
     }
 
+    /** Returns the holding that a learner has stated; null if its version states none. */
+    @Nullable
+    Holding statedAt(JsonCalls learner) {
+        return roster.learners().stream().filter(one -> new JsonCalls(one, calls).name().equals(learner.name()))
+                .findFirst().map(one -> one.view().descriptor().holding()).orElse(null);
+    }
+
+    private static InstanceRanges holes(ReportedLog log) {
+        return log instanceof Stored stored ? stored.holding().holes() : InstanceRanges.NONE;
+    }
+
     private static boolean isSourceOf(@Nullable BackupNote former, NodeResponse learner) {
         return former != null && former.learner() == learner.node().id();
     }
 
     private static long first(ReportedLog holding) {
-        return holding instanceof Stored stored ? stored.first() : Long.MAX_VALUE;
+        return holding instanceof Stored stored ? stored.holding().first() : Long.MAX_VALUE;
     }
 
     private Fit fit(ReportedLog holding, @Nullable BackupNote former) {
+        if (former != null && !holes(holding).intersection(former.instances()).isEmpty()) {
+            return Fit.SHORT;
+        }
         Cut cut = cut(holding);
         if (cut == Cut.POLICY) {
-            // A learner may still serve from its memory what a limit of its own has cut from its disk.
-            return holding instanceof Stored stored && stored.first() == 1 && isAtOwnLimit(stored, 1)
+            // A learner of 0.5.0 may still serve from its memory what a limit of its own has cut from its disk.
+            return holding instanceof Stored stored && first(stored) == 1 && isAtOwnLimit(stored)
                     ? Fit.LOSES_NOTHING : Fit.WHOLE;
         }
         if (former == null || first(holding) <= former.first()) {
@@ -91,60 +111,62 @@ final class ReportedLogs {
         }
         for (NodeResponse learner : roster.learners()) {
             if (isSourceOf(copy, learner) && !learner.isSilent()) {
-                ReportedLog now = ReportedLog.at(new JsonCalls(learner, calls));
+                ReportedLog now = askAgain(new JsonCalls(learner, calls), copy.first());
                 held.put(learner.node(), now);
-                return cut(now, copy.first());
+                // A learner that begins before its copy has taken those instances back since.
+                return first(now) < copy.first() ? Cut.NOT_POLICY : cut(now);
             }
         }
         return Cut.NOT_POLICY;
     }
 
-    private Cut cut(ReportedLog holding) {
-        return cut(holding, first(holding));
+    private static ReportedLog askAgain(JsonCalls learner, long firstOnDisk) {
+        try {
+            return ReportedLog.of(new NodeView(learner.get("/actuator/paxos", EstimatedHoldings.ANSWER_MAX).body()),
+                    learner, firstOnDisk);
+        } catch (IOException _) {
+            return Untold.UNHEARD;
+        }
     }
 
-    private Cut cut(ReportedLog holding, long firstOnDisk) {
-        if (!(holding instanceof Stored stored)) {
-            return holding == Untold.EARLIER_VERSION ? Cut.PRESUMED_POLICY : Cut.NOT_POLICY;
+    private Cut cut(ReportedLog log) {
+        if (!(log instanceof Stored stored)) {
+            return log == Untold.EARLIER_VERSION ? Cut.PRESUMED_POLICY : Cut.NOT_POLICY;
         }
-        if (firstOnDisk <= 1) {
+        Holding holding = stored.holding();
+        if (holding.first() <= 1) {
             return Cut.POLICY;
         }
         Retention policy = policy(stored);
-        if (policy.equals(Retention.ALL) || isAtOwnLimit(stored, firstOnDisk)) {
+        if (policy.equals(Retention.ALL) || isAtOwnLimit(stored)) {
             return Cut.NOT_POLICY;
         }
-        Size size = stored.size();
-        if (size != null && size.isNear(policy)) {
+        if (holding.satisfies(policy)) {
             return stored.isInLog() || !held.containsValue(Untold.UNHEARD) ? Cut.POLICY : Cut.PRESUMED_POLICY;
         }
-        // A log without time, as below protocol level 3, can never show that it has reached the limit of age.
-        boolean isMeasured = size != null && size.ageMillis() != 0;
         boolean mayBeShortest =
-                held.values().stream().anyMatch(other -> other == Untold.UNHEARD || first(other) < stored.first());
-        return isMeasured && mayBeShortest ? Cut.DOUBTFUL : Cut.PRESUMED_POLICY;
+                held.values().stream().anyMatch(other -> other == Untold.UNHEARD || first(other) < holding.first());
+        // A log of unknown age can never show that it has reached the limit of age.
+        return holding.reach().ageMillis() != 0 && mayBeShortest ? Cut.DOUBTFUL : Cut.PRESUMED_POLICY;
     }
 
-    private boolean isAtOwnLimit(Stored stored, long firstOnDisk) {
+    /** Is stricter than {@link Holding#isCutShortOf}: only the age is exact enough to excuse a lower limit. */
+    private boolean isAtOwnLimit(Stored stored) {
         Retention policy = policy(stored);
-        ChosenLimits own = stored.own().toLimits();
-        Retention lower = Retention.of(
-                ChosenLimits.of(kind -> own.get(kind) < policy.toLimits().get(kind) ? own.get(kind) : Long.MAX_VALUE));
-        Size size = stored.size();
-        if (size == null) {
-            return !lower.equals(Retention.ALL);
-        }
-        boolean hasExpired = stored.first() >= firstOnDisk && size.ageMillis() >= policy.ageMillisMax();
-        return size.isNear(lower) && !hasExpired;
+        Retention own = stored.holding().limits();
+        ChosenLimits reach = stored.holding().reach();
+        return reach.ageMillis() <= policy.ageMillisMax() && Arrays.stream(Kind.values())
+                .anyMatch(kind -> own.get(kind) < policy.get(kind)
+                        && (!reach.has(kind) || reach.get(kind) > own.get(kind)));
     }
 
     /** Below protocol level 5 the highest limits stand for the policy, since an upgrade makes them the policy. */
     private Retention policy(Stored learner) {
         if (learner.isInLog()) {
-            return learner.policy();
+            return learner.holding().policy();
         }
         return Retention.of(ChosenLimits.of(kind -> held.values().stream()
-                .mapToLong(one -> one instanceof Stored stored ? stored.policy().toLimits().get(kind) : 1).max()
+                .mapToLong(one -> one instanceof Stored stored ? stored.holding().policy().get(kind) : 1).max()
                 .orElseThrow()));
     }
 

@@ -8,6 +8,7 @@ import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.local.UpCommand;
 import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
@@ -19,6 +20,7 @@ import io.synod.cli.site.Site;
 import io.synod.cli.startup.StartUp;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.LocalServices;
+import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -106,7 +108,11 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         requireSilentIfLeftOut(first);
         found.requireRecoverable();
-        requireYes(found, leftOut(first));
+        ServiceCalls calls = remote.calls();
+        SurvivorCheck.run(first.learners().stream()
+                .filter(learner -> found.checkable().contains(ServiceName.of(learner.node())))
+                .map(learner -> new JsonCalls(learner, calls)).toList(), progress);
+        requireYes(remains(remote.roster()), leftOut(first));
         SurvivingLog surviving = atRest(() -> remains(remote.roster()));
         requireConsent(surviving);
         Roster roster = remote.roster();
@@ -170,6 +176,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /** @param more further lines that the operator should read before consenting */
     private void requireYes(SurvivingLog found, List<String> more) {
+        found.requireRecoverable();
         if (!yes) {
             found.account().forEach(spec.commandLine().getOut()::println);
             more.forEach(spec.commandLine().getOut()::println);
@@ -195,7 +202,11 @@ public final class RecoverCommand implements Callable<Integer> {
                         learner -> mayHaveStore(directory.learnerDirectory(learner)));
         SurvivingLog found = look.get();
         found.requireRecoverable();
-        requireYes(found, List.of());
+        ServiceCalls calls = directory.calls();
+        SurvivorCheck.run(found.checkable().stream()
+                .map(name -> new JsonCalls(name.toString(), LocalServices.here(plan.httpPort(name)), calls)).toList(),
+                progress);
+        requireYes(look.get(), List.of());
         SurvivingLog surviving = settled(directory, plan, look);
         Continuation continuation = surviving.continuation(plan.continuation());
         surviving.account().forEach(progress::line);

@@ -24,6 +24,7 @@ import io.synod.cli.status.ServiceState;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.Ranges;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -122,7 +123,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 Continuation continuation = continuation(note);
                 plan = plan(note).continuing(note.cluster(), continuation,
                         BackupCheck.levelAfter(source.path(), continuation, called, progress::line));
-                RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
+                warnOfLosses(source, note, continuation, progress);
                 retention = retention(source, progress);
             }
             restoration.place(plan);
@@ -134,6 +135,15 @@ public final class RestoreCommand implements Callable<Integer> {
                     .report(Roster.find(ClusterFile.read(target.planFile()), target.calls()), taken.instance(), false);
             RecoverCommand.sayContinued(taken, progress);
         }
+    }
+
+    private static void warnOfLosses(Backup source, BackupNote note, Continuation continuation, Progress progress)
+            throws IOException {
+        InstanceRanges holes = note.holes().intersection(InstanceRanges.of(1, continuation.instance()));
+        if (!holes.isEmpty()) {
+            progress.line("warning: the backup lacks " + holes.inWords() + "; " + SurvivingLog.HOLE_REMEDY);
+        }
+        RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
     }
 
     /** Only one learner starts on the backup, so all are told its retention, unless the environment sets another. */
@@ -152,7 +162,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Backup source = directory.read();
             BackupNote note = BackupCheck.requireWhole(source, "the backup in " + backup, progress);
             Continuation continuation = continuation(note);
-            RestoredObjects.warnings(source, note.first(), continuation).forEach(progress::line);
+            warnOfLosses(source, note, continuation, progress);
             Roster roster = remote.roster();
             requireRestorable(roster, note);
             RestoredErasures erasures = new RestoredErasures(note.continues(), remote.calls(), progress::line);

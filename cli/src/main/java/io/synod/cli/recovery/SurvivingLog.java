@@ -7,9 +7,13 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
+import io.synod.retention.Census;
+import io.synod.retention.Holding;
+import io.synod.retention.Retention;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Integer> lostLearners,
         Predicate<ServiceName> hasStore) {
+
+    static final String HOLE_REMEDY =
+            "readers get an error there until 'synod repair --from' fills the hole from another copy";
 
     /**
      * Checks that a new log is needed, and that each member that may hold part of the former log has answered.
@@ -72,7 +79,7 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
     }
 
     private void requireSomeLog() {
-        if (learners().stream().allMatch(learner -> learner.durable() < 1)) {
+        if (learners().stream().allMatch(learner -> stored(learner) < 1)) {
             List<ServiceState> unheard = unheardLearners();
             throw new CommandFailure(ExitStatus.UNREACHABLE, unheard.isEmpty()
                     ? "none of the remaining learners has any of the log: only a backup helps (synod restore)"
@@ -91,7 +98,7 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
     }
 
     private List<ServiceState> unheardLearners() {
-        return learners().stream().filter(learner -> learner.durable() < 0 && hasStore.test(learner.name())).toList();
+        return learners().stream().filter(learner -> stored(learner) < 0 && hasStore.test(learner.name())).toList();
     }
 
     /** The advice is not "up", which would wait for a leader that cannot come without a quorum. */
@@ -107,11 +114,11 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
     /** Instances of different logs cannot be compared, so the furthest learner would be chosen by chance. */
     private void requireOneLog() {
         List<ServiceState> named =
-                learners().stream().filter(learner -> learner.durable() > 0 && log(learner).isKnown()).toList();
+                learners().stream().filter(learner -> stored(learner) > 0 && log(learner).isKnown()).toList();
         if (named.stream().map(ServiceState::log).distinct().count() > 1) {
             throw new CommandFailure(ExitStatus.REFUSED, "the learners hold different logs ("
                     + named.stream()
-                            .map(learner -> learner.name() + ": " + learner.log() + " up to " + learner.durable())
+                            .map(learner -> learner.name() + ": " + learner.log() + " up to " + stored(learner))
                             .collect(Collectors.joining(", "))
                     + "): --lost-learners names those whose log is given up");
         }
@@ -173,23 +180,38 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
 
     /** The furthest learner need not have the start of the log, and the other learners may end before it begins. */
     private List<String> gaps() {
+        Census census = new Census(learners().stream().map(SurvivingLog::holding).toList(), 0, 0);
+        InstanceRanges lacked = InstanceRanges.of(1, census.kept().isEmpty() ? 0 : census.kept().last())
+                .minus(census.sound());
+        InstanceRanges damaged = census.holdings().stream().map(Holding::holes)
+                .reduce(InstanceRanges.NONE, InstanceRanges::union).intersection(lacked);
         List<String> lines = new ArrayList<>();
-        long next = 1;
-        for (ServiceState learner : learners().stream().filter(one -> one.delivered() > 0)
-                .sorted(Comparator.comparingLong(SurvivingLog::first)).toList()) {
-            if (first(learner) > next) {
-                lines.add("not kept: instances " + next + " to " + (first(learner) - 1)
-                        + ", which no remaining learner has");
-            }
-            next = Math.max(next, learner.delivered() + 1);
+        lacked.minus(damaged).ranges().forEach(range -> lines.add(
+                "not kept: instances " + range.first() + " to " + range.last() + ", which no remaining learner has"));
+        if (!damaged.isEmpty()) {
+            lines.add("not kept: " + damaged.inWords() + ", which no remaining learner can read; " + HOLE_REMEDY);
         }
         return lines;
     }
 
-    /** Returns a learner's first instance; 1 if it does not say. */
-    private static long first(ServiceState learner) {
+    /** A learner of 0.5.0 or earlier states no holding, and at most its first instance. */
+    private static Holding holding(ServiceState learner) {
+        Holding stated = learner.view().descriptor().holding();
         LogSummary log = learner.view().descriptor().log();
-        return log == null ? 1 : log.firstInstance();
+        return stated != null ? stated : Holding.onDisk(log == null ? 1 : Math.max(1, log.firstInstance()),
+                learner.delivered(), InstanceRanges.NONE, Retention.ALL);
+    }
+
+    /** Returns the end of a learner's store; -1 if it is silent. What it reports for trims may end before a hole. */
+    private static long stored(ServiceState learner) {
+        Holding stated = learner.view().descriptor().holding();
+        return stated == null || learner.durable() < 0 ? learner.durable() : stated.last();
+    }
+
+    /** Returns the remaining learners whose version can check a store on request. */
+    List<ServiceName> checkable() {
+        return learners().stream().filter(learner -> learner.view().descriptor().holding() != null)
+                .map(ServiceState::name).toList();
     }
 
     /** The last instance that a learner has delivered. */
@@ -199,7 +221,7 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
 
     /** The last instance that a learner has made durable. */
     long durable() {
-        return furthest().durable();
+        return stored(furthest());
     }
 
     /**
@@ -217,7 +239,7 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
     }
 
     private ServiceState furthest() {
-        return learners().stream().max(Comparator.comparingLong(ServiceState::durable)).orElseThrow();
+        return learners().stream().max(Comparator.comparingLong(SurvivingLog::stored)).orElseThrow();
     }
 
     private List<ServiceState> learners() {

@@ -2,6 +2,7 @@ package io.synod.cli.backup;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.synod.answer.ProblemType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +40,9 @@ final class BackupLearner implements AutoCloseable {
     volatile String continues = "00000000000000aa:100";
     volatile int id;
     volatile long first = 1;
+    /** The holes that it knows of, and those that it finds when it makes a copy. */
+    volatile String holes = "";
+    volatile String unnoticed = "";
     /** Whether it lists checksums and the first instance, as earlier builds do not. */
     volatile boolean checks = true;
     /** Is given each file's content before it is sent. */
@@ -74,9 +78,14 @@ final class BackupLearner implements AutoCloseable {
             send(exchange, 503, "{\"detail\":\"an erasure is being carried out\"}");
             return;
         }
-        String body = exchange.getRequestMethod().equals("POST")
-                ? post(JSON.readTree(exchange.getRequestBody().readAllBytes()))
-                : get(exchange);
+        JsonNode request = JSON.readTree(exchange.getRequestBody().readAllBytes());
+        holes += unnoticed;
+        unnoticed = "";
+        if (request.size() == 1 && !holes.isEmpty()) {
+            send(exchange, 409, "{\"type\":\"" + ProblemType.DAMAGED.uri() + "\"}");
+            return;
+        }
+        String body = exchange.getRequestMethod().equals("POST") ? post(request) : get(exchange);
         send(exchange, body.isEmpty() ? 404 : 200, body);
     }
 
@@ -111,7 +120,7 @@ final class BackupLearner implements AutoCloseable {
                 file.put("sha256", sha256(content));
             }
         });
-        return (checks ? answer.put("first", first) : answer).toString();
+        return (checks ? answer.put("first", first).put("holes", holes) : answer).toString();
     }
 
     private static String sha256(String content) {

@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.backup.BackupLayout;
 import io.synod.backup.BackupNote;
+import io.synod.backup.FileSum;
+import io.synod.checkpoint.CheckpointFiles;
 import io.synod.cli.SynodCommand;
 import io.synod.cluster.RetentionLimits;
+import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.retention.Holding;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Only the cluster's policy takes values out of a backup. Each of two learners holds 1 GB of the last ten days. */
 @Timeout(60)
@@ -48,9 +56,16 @@ class CutLearnerBackupTests {
                     {"limits": "%s", "learnerLimits": "%s", "inLog": true, "firstInstance": %d}"""
                     .formatted(policy, own.or(policy), served()));
             http.serve("/actuator/paxos", () -> 200, () -> """
-                    {"roles": {"learner": {"state": "CURRENT", "delivered": 100}},
+                    {"roles": {"learner": {"state": "CURRENT", "delivered": 100, "level": 5}}, "holding": %s,
                      "log": {"firstInstance": %d, "firstTime": "%s", "usedBytes": %d, "retentionBytes": %d}}"""
-                    .formatted(served(), Instant.now().minus(Duration.ofDays(10)), 1L << 30, own.or(policy).bytes()));
+                    .formatted(statesHoldings ? new JsonMapper().valueToTree(holding()) : null, served(),
+                            Instant.now().minus(Duration.ofDays(10)), 1L << 30, own.or(policy).bytes()));
+        }
+
+        Holding holding() {
+            return new Holding(true, http.first, 100, new Holding.Lack(InstanceRanges.parse(http.holes), 0, 0),
+                    policy.toRetention(), ChosenLimits.NONE, own.or(policy).toRetention(),
+                    new ChosenLimits(Duration.ofDays(10).toMillis() + 1, (1L << 30) + 1, 101));
         }
 
         long served() {
@@ -68,6 +83,7 @@ class CutLearnerBackupTests {
     Path directory;
 
     private volatile RetentionLimits policy = RetentionLimits.parse("policy", ALL);
+    private volatile boolean statesHoldings;
     private final StringWriter said = new StringWriter();
     private final Learner zero;
     private final Learner one;
@@ -237,6 +253,55 @@ class CutLearnerBackupTests {
 
         assertThat(backup()).isZero();
         assertHolds(0, 50);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unlimited, '', 3", "age=30d, bytes=1GB, 3", "bytes=1GB, '', 0", "age=10d, bytes=1GB, 0"})
+    void aStatedHoldingAloneDecidesWhetherABackupIsShortened(String limits, String own, int exit) throws IOException {
+        statesHoldings = true;
+        zero.retentionStatus = 503;
+        backUpUnder(limits);
+        zero.cut(50, own);
+
+        assertThat(backup("--learner", "0")).isEqualTo(exit);
+        assertHolds(0, exit == 0 ? 50 : 1);
+    }
+
+    @Test
+    void aLearnerThatFindsAHoleIsPassedOver() throws IOException {
+        statesHoldings = true;
+        zero.http.unnoticed = "7";
+
+        assertThat(backup()).isZero();
+        assertHolds(1, 1);
+    }
+
+    @Test
+    void aCopyWithAHoleReplacesOnlyABackupThatLacksItToo() throws IOException {
+        statesHoldings = true;
+        backUpUnder(ALL);
+        zero.http.unnoticed = "7-9";
+        one.http.unnoticed = "7-8";
+
+        assertThat(backup()).isEqualTo(REFUSED);
+        assertThat(said.toString()).contains("the former backup has instances 7 to 8", "synod repair --from");
+        assertHolds(0, 1);
+        assertThat(backup("--keep-former")).isZero();
+        assertThat(note(kept()).holes()).isEqualTo(InstanceRanges.NONE);
+        assertThat(backup()).isZero();
+        assertThat(note(directory).holes()).hasToString("7-8");
+    }
+
+    @Test
+    void aLostListOfSkippedCommandsSupersedesNoList() throws IOException {
+        String list = "checkpoints/" + CheckpointFiles.fileName(ObjectLayout.SKIPS + "seats", 5);
+        zero.http.files.put(list, "3:0");
+        backUpUnder(ALL);
+        Backup former = Backup.read(directory.resolve(BackupLayout.LEARNER));
+        BackupNote next =
+                new BackupNote("orders", 0, former.note().continues(), 1, Map.of(list, FileSum.of(new byte[0])));
+
+        assertThat(BackupOverwrite.of(former, next, Cut.POLICY).loss()).isEqualTo(BackupOverwrite.Loss.CHECKPOINTS);
     }
 
     private void backUpUnder(String limits) throws IOException {

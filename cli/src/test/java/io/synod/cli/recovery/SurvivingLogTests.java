@@ -11,8 +11,11 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import io.synod.retention.Holding;
+import io.synod.retention.Retention;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,6 +132,22 @@ class SurvivingLogTests {
         assertThat(remains(List.of(0), services).account()).endsWith(
                 "not kept: instances 1 to 9, which no remaining learner has",
                 "not kept: instances 31 to 49, which no remaining learner has");
+    }
+
+    @Test
+    void theNewLogContinuesBeyondHolesAndTheAccountNamesThoseThatAllHave() {
+        SurvivingLog surviving = remains(List.of(), survivor(90, 90, 0), damaged(0, "1-12"), damaged(1, "11-20,70"));
+
+        surviving.requireRecoverable();
+        assertThat(surviving.continuation(null)).hasToString(LOG + ":90");
+        assertThat(surviving.account()).hasSize(2).last().asString().startsWith("not kept: instances 11 to 12,");
+    }
+
+    private static ServiceState damaged(int id, String holes) {
+        Holding holding = Holding.onDisk(1, 90, InstanceRanges.parse(holes), Retention.ALL);
+        return answering(NodeType.LEARNER, id, """
+                {"roles": {"learner": {"state": "CURRENT", "logId": "%s", "delivered": 90, "held": %d}},
+                 "holding": %s}""".formatted(LOG, holding.wholeThrough(), new JsonMapper().valueToTree(holding)));
     }
 
     @Test

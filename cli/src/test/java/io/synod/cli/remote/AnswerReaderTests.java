@@ -48,7 +48,7 @@ class AnswerReaderTests {
     @Test
     void whatAnEarlierVersionLacksIsEmptyOrNull() {
         assertThat(read("{'cluster':'orders','instance':9,'files':[{'path':'a','bytes':1}]}", BackupManifest.class))
-                .isEqualTo(new BackupManifest("orders", 0, "", 0, 9, "", List.of(new BackupFile("a", 1, null))));
+                .isEqualTo(new BackupManifest("orders", 0, "", 0, 9, "", List.of(new BackupFile("a", 1, null)), null));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.repair.Inspection;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreReports;
@@ -58,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupsTests {
 
     private static final LogId LOG = new LogId(0xabc);
+    private static final Backups.Owner OWNER = new Backups.Owner("orders", 0);
 
     private record Reports(CountDownLatch durable) implements StoreReports {
         @Override
@@ -113,7 +115,8 @@ class BackupsTests {
                 new ByteArrayInputStream(new byte[100]));
 
         log.nameLog(LOG);
-        backups = new Backups("orders", 0, directory, log, store, new Checkpoints(checkpoints), Scheduler.SYSTEM);
+        backups = new Backups(OWNER, directory, log, store, new Checkpoints(checkpoints), Inspection.NONE,
+                Scheduler.SYSTEM);
     }
 
     private static AbstractThrowableAssert<?, ?> assertRefused(int status, ThrowingCallable call) {
@@ -192,7 +195,7 @@ class BackupsTests {
         String path = checkedFile();
         String sound = FileSum.of(directory.resolve(path)).sha256();
         rot(path);
-        backups = new Backups("orders", 0, directory, log, store, new Checkpoints(null), Scheduler.SYSTEM);
+        backups = new Backups(OWNER, directory, log, store, new Checkpoints(null), Inspection.NONE, Scheduler.SYSTEM);
 
         assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
 

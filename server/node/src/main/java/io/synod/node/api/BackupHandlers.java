@@ -37,8 +37,11 @@ final class BackupHandlers {
         if (!request.text("drop").isEmpty() && request.flag("drop")) {
             backups.release(copy);
             request.empty(HttpURLConnection.HTTP_NO_CONTENT);
+        } else if (request.flag("check")) {
+            backups.check();
+            request.empty(HttpURLConnection.HTTP_NO_CONTENT);
         } else {
-            request.json(backups.take(copy));
+            request.json(backups.take(copy, request.flag("holes")));
         }
     }
 

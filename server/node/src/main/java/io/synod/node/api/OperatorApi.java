@@ -172,6 +172,9 @@ public final class OperatorApi {
                             + " Callers that name none share one copy, without checksums")
                     .with("pattern", "^[A-Za-z0-9-]{0,64}$"))
             .parameter(flag(BODY, "drop", "Drops the copy instead of taking one"))
+            .parameter(flag(BODY, "holes", "Accepts a copy that lacks damaged instances, which the answer names"))
+            .parameter(flag(BODY, "check",
+                    "Takes no copy, but reads the whole store at full speed, and waits briefly for its healing"))
             .body(new Content(Call.JSON, null, "{'copy':'nightly'}"))
             .answer(200, "The copy is taken",
                     json(BackupManifest.class,
@@ -179,7 +182,7 @@ public final class OperatorApi {
                                     + "'continues':'0a0b0c0d0e0f1011:42',"
                                     + "'files':[{'path':'store/identity.properties','bytes':242,"
                                     + "'sha256':'9e92452f139f78a17713e3c714399986678322b9f0a3ede273636158b787de0a'}]}"))
-            .answer(204, "The copy is dropped, or there was none")
+            .answer(204, "The copy is dropped, or there was none; or the store is checked")
             .problem(400, "The name is not allowed", "copy is a name of up to 64 letters, digits and hyphens",
                     BAD_REQUEST)
             .problem(409,

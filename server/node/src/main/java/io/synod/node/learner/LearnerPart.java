@@ -186,8 +186,9 @@ public final class LearnerPart implements RolePart {
                 () -> host.memberships().get().newest().layout().learners(), configuration.excludeAfter());
         this.erasures = new ErasureCalls(role, loop,
                 configuration.reliesOnOtherDisks() ? new DurablePeers(peers) : null, scheduler);
-        this.backups = new Backups(configuration.cluster(), configuration.id(), configuration.directory(), log, store,
-                checkpoints, scheduler);
+        this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
+                configuration.directory(), log, store, checkpoints,
+                repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
         this.eraser = new Eraser(repairs, store, checkpoints, backups);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);

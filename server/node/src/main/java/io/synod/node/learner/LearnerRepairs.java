@@ -3,14 +3,18 @@ package io.synod.node.learner;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.DamageCheck;
 import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.Inspection;
+import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.repair.Scrubber;
+import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.repair.StoreTurn;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
@@ -78,6 +82,11 @@ public final class LearnerRepairs {
             Objects.requireNonNull(scrubber).onDamage();
             Stream.of(Subject.STORE, Subject.HOLDINGS, Subject.INSTANCES, Subject.SCRUB).forEach(repairer::hurry);
         }
+    }
+
+    Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
+        return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
+                Objects.requireNonNull(checkpoints.store()), turn, holdings, scrubber, fetcher, walk.scheduler());
     }
 
     /** Returns what this learner and the others hold. */

@@ -13,6 +13,7 @@ import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.key.KeyFollower;
 import io.synod.node.ServerNode;
 import io.synod.node.learner.call.LogSummaries;
+import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.status.NodeViews;
@@ -58,6 +59,7 @@ public final class NodeReport {
     private final NodeViews views;
     private final KeyFollower keys;
     private final @Nullable LogSummaries summaries;
+    private final @Nullable PeerHoldings holdings;
     private final Supplier<List<String>> clientServices;
 
     /** @param clientServices tells where client-services answer over HTTP at present */
@@ -73,6 +75,7 @@ public final class NodeReport {
         this.peers = transport.peers();
         this.views = server.views();
         this.keys = core.keys();
+        this.holdings = core.description().has(RoleType.LEARNER) ? server.learner().repairs().holdings() : null;
     }
 
     public NodeDescriptor describe() {
@@ -86,7 +89,7 @@ public final class NodeReport {
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
-                recent == null ? null : recent.summary());
+                recent == null ? null : recent.summary(), holdings == null ? null : holdings.own());
     }
 
     private NodeInfo nodeInfo() {

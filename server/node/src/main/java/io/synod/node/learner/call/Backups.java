@@ -9,13 +9,15 @@ import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.repair.Inspection;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.thread.Scheduler;
+import io.synod.storage.ResourceExhaustedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -24,7 +26,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +52,21 @@ public final class Backups {
     /** A copy on the disk, the last instance that was durable before it, and the file system's time at its start. */
     private record Taken(Path directory, long stored, FileTime begun) {}
 
-    private final String cluster;
-    private final int learner;
+    /** The store gives no copy on which a learner could start. */
+    private static final class UnsoundException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnsoundException(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    /** The learner that makes the copies. */
+    public record Owner(String cluster, int learner) {}
+
+    private final Owner owner;
+    private final Inspection inspection;
     private final BackupCopies copies;
     private final CheckedFiles checked;
     private final DeliveredLog log;
@@ -65,11 +79,11 @@ public final class Backups {
      *
      * @param directory the learner's data directory
      */
-    public Backups(String cluster, int learner, Path directory, DeliveredLog log, LearnerStore store,
-            Checkpoints checkpoints, Scheduler scheduler) throws IOException {
+    public Backups(Owner owner, Path directory, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
+            Inspection inspection, Scheduler scheduler) throws IOException {
         this.scheduler = scheduler;
-        this.cluster = cluster;
-        this.learner = learner;
+        this.owner = owner;
+        this.inspection = inspection;
         this.copies = new BackupCopies(directory.resolve("backup"), scheduler::nanoTime);
         this.checked = new CheckedFiles(directory.resolve(BackupLayout.STORE));
         this.log = log;
@@ -85,9 +99,18 @@ public final class Backups {
      * @throws ProblemException if the name is wrong, or if this learner has nothing sound to give
      */
     public BackupManifest take(String name) throws InterruptedException {
+        return take(name, false);
+    }
+
+    /**
+     * Takes a copy as the method above does.
+     *
+     * @param withHoles whether the caller heeds the holes of a copy. Another caller could replace a whole backup by it
+     */
+    public BackupManifest take(String name, boolean withHoles) throws InterruptedException {
         lock(name);
         try {
-            return offer(name);
+            return offer(name, withHoles);
         } finally {
             copies.unlock(name);
         }
@@ -107,6 +130,20 @@ public final class Backups {
         }
     }
 
+    /**
+     * Reads all that is stored, and heals what can be healed, so that a restart meets no unknown damage.
+     *
+     * @throws ProblemException if that fails
+     */
+    public void check() throws InterruptedException {
+        try {
+            inspection.checkAll();
+            inspection.awaitHealing();
+        } catch (IOException e) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the check failed: " + e.getMessage());
+        }
+    }
+
     private void lock(String name) throws InterruptedException {
         if (!BackupCopies.isName(name)) {
             throw ProblemException.badRequest("copy is a name of up to 64 letters, digits and hyphens");
@@ -114,7 +151,7 @@ public final class Backups {
         copies.lock(name);
     }
 
-    private BackupManifest offer(String name) throws InterruptedException {
+    private BackupManifest offer(String name, boolean withHoles) throws InterruptedException {
         if (!(store instanceof DurableLearnerStore durable)) {
             throw ProblemException.conflict(ProblemType.NO_STORE,
                     "this learner keeps its log in memory (paxos.learner.storage)");
@@ -132,18 +169,49 @@ public final class Backups {
         if (store.stored() < 1) {
             throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
         }
-        if (log.isSuspect() || store.damage() != null) {
+        if (log.isSuspect()) {
             throw ProblemException.conflict(ProblemType.DAMAGED,
-                    "what this learner stored is damaged or may be wrong: take the copy of another learner");
+                    "what this learner stored may be wrong: take the copy of another learner");
         }
-        awaitErasures();
+        BackupManifest copy;
         try {
-            return describe(name, link(name, durable), durable.engine());
+            copy = copyOrHeal(name, durable);
         } catch (IOException e) {
             drop(name);
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the copy failed: " + e.getMessage());
+            throw e instanceof UnsoundException ? damaged(String.valueOf(e.getMessage()))
+                    : ProblemException.unavailable(ProblemType.UNAVAILABLE, "the copy failed: " + e.getMessage());
         }
+        String holes = copy.holes();
+        if (holes != null && !withHoles) {
+            drop(name);
+            throw damaged(InstanceRanges.parse(holes).inWords());
+        }
+        return copy;
+    }
+
+    /** The copy shares its files with the store, so the store has the damage that the copy shows. */
+    private BackupManifest copyOrHeal(String name, DurableLearnerStore durable)
+            throws IOException, InterruptedException {
+        try {
+            return copy(name, durable);
+        } catch (ResourceExhaustedException e) {
+            throw e;
+        } catch (IOException e) {
+            logger.warn("The store is checked, since the copy for a backup has failed: {}", e.getMessage());
+            drop(name);
+            inspection.checkAll();
+            return copy(name, durable);
+        }
+    }
+
+    private BackupManifest copy(String name, DurableLearnerStore durable) throws IOException, InterruptedException {
+        try {
+            inspection.awaitHealing();
+        } catch (IOException e) {
+            throw new UnsoundException(e);
+        }
+        awaitErasures();
+        return describe(name, link(name, durable), durable.engine());
     }
 
     /** A backup that begins after an erasure must not have the erased values (rule E3). */
@@ -181,33 +249,22 @@ public final class Backups {
         if (!named && files.newBytes() > UNNAMED_READ_BYTES_MAX) {
             logger.warn("A backup gets a copy that was not checked, since its caller would not wait for that:"
                     + " upgrade the command line");
-            return described(0, copy.stored(), files.list());
+            return described(0, copy.stored(), CopyCheck.holesIn(copy.directory()), files.list());
         }
         CopyCheck.Held held;
         try {
             held = CopyCheck.read(copy.directory(), engine, file -> !named || files.sumIfNew(file));
+        } catch (ResourceExhaustedException e) {
+            throw e;
         } catch (IOException e) {
-            drop(name);
-            if (e instanceof CopyCheck.UnreadableException unreadable) {
-                readFromStore(unreadable.instances());
-            }
-            throw damaged(String.valueOf(e.getMessage()));
+            throw new UnsoundException(e);
         }
         if (named) {
             files.sumRest();
             checked.write(files.checkedBefore(copy.begun()));
             copies.noteUnread(name, files.unread());
         }
-        return described(held.first(), held.last(), files.list());
-    }
-
-    /** The copy shares its files with the store, which stops counting as a sound copy only once it meets the damage. */
-    private void readFromStore(LongStream instances) {
-        try {
-            instances.forEach(store::read);
-        } catch (RecordDamagedException e) {
-            // The store has logged and reported the damage.
-        }
+        return described(held.first(), held.last(), held.holes(), files.list());
     }
 
     private static ProblemException damaged(String what) {
@@ -216,9 +273,9 @@ public final class Backups {
                 "part of what this learner stored cannot be read (" + what + "): take the copy of another learner");
     }
 
-    private BackupManifest described(long first, long last, List<BackupFile> files) {
-        return new BackupManifest(cluster, learner, log.logId().toString(), first, last,
-                log.continuedAfter(last).toString(), files);
+    private BackupManifest described(long first, long last, InstanceRanges holes, List<BackupFile> files) {
+        return new BackupManifest(owner.cluster, owner.learner, log.logId().toString(), first, last,
+                log.continuedAfter(last).toString(), files, holes.isEmpty() ? null : holes.toString());
     }
 
     /**
@@ -241,6 +298,7 @@ public final class Backups {
             if (!difference.isEmpty()) {
                 String damaged = CopyListing.nameOf(directory, file);
                 checked.forget(damaged);
+                inspection.checkSoon();
                 throw damaged(damaged + " " + difference);
             }
             return file;

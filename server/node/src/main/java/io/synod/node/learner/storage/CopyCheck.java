@@ -7,6 +7,7 @@ import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.RewrittenBatch;
@@ -16,7 +17,7 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Objects;
 
 /**
  * Reads a copy of a learner's data directory without changing it. A learner finds damage in its store only when
@@ -32,8 +33,9 @@ public final class CopyCheck {
      * @param log the log of the copy's last instance
      * @param first the first instance
      * @param last the last instance
+     * @param holes the instances between them that the copy says it lacks
      */
-    public record Held(LogId log, long first, long last) {}
+    public record Held(LogId log, long first, long last, InstanceRanges holes) {}
 
     /** Chooses the checkpoints and the files of the log that a check reads. */
     @FunctionalInterface
@@ -42,28 +44,10 @@ public final class CopyCheck {
         boolean includes(Path file) throws IOException;
     }
 
-    /** At least one of some instances cannot be read. */
-    public static final class UnreadableException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        private final long first;
-        private final long last;
-
-        private UnreadableException(long first, long last, IOException cause) {
-            super(cause.getMessage(), cause);
-            this.first = first;
-            this.last = last;
-        }
-
-        public LongStream instances() {
-            return LongStream.rangeClosed(first, last);
-        }
-    }
-
     private CopyCheck() {}
 
     /**
-     * Reads every instance, snapshot and checkpoint, and the note of retention.
+     * Reads every instance, snapshot and checkpoint, and the note of retention. Only the noted holes may be missing.
      *
      * @param directory the copy, on which no learner runs
      * @throws IOException if something is missing or damaged
@@ -86,37 +70,51 @@ public final class CopyCheck {
             if (!fault.isEmpty()) {
                 throw new IOException(fault);
             }
-            readInstances(table, loaded, engine.files(engineIn(directory), identityIn(directory)), choice);
-            return new Held(loaded.logId(), loaded.first(), loaded.last());
+            InstanceRanges holes = holesIn(directory).intersection(InstanceRanges.of(loaded.first(), loaded.last()));
+            readInstances(table, loaded, holes, engine.files(engineIn(directory), identityIn(directory)), choice);
+            requireReplayable(loaded, holes, loaded.last());
+            return new Held(loaded.logId(), loaded.first(), loaded.last(), holes);
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new IOException("a record cannot be understood: " + e, e);
         }
     }
 
     /** Reads the instances of the chosen files, and those that no file has, so that a gap is always found. */
-    private static void readInstances(LogTable table, LogTable.Loaded loaded, List<LogFile> files, Choice choice)
-            throws IOException {
+    private static void readInstances(LogTable table, LogTable.Loaded loaded, InstanceRanges holes,
+            List<LogFile> files, Choice choice) throws IOException {
         long covered = loaded.first() - 1;
         long read = covered;
         for (LogFile file : files) {
             long last = Math.min(file.last(), loaded.last());
-            readRange(table, covered + 1, Math.min(file.first() - 1, last));
+            readRange(table, holes, covered + 1, Math.min(file.first() - 1, last));
             covered = Math.max(covered, last);
             if (choice.includes(file.path())) {
-                readRange(table, Math.max(file.first(), read + 1), last);
+                readRange(table, holes, Math.max(file.first(), read + 1), last);
                 read = Math.max(read, last);
             }
         }
-        readRange(table, covered + 1, loaded.last());
+        readRange(table, holes, covered + 1, loaded.last());
     }
 
-    private static void readRange(LogTable table, long first, long last) throws IOException {
-        if (first <= last) {
-            try {
-                table.requireReadable(first, last);
-            } catch (IOException e) {
-                throw new UnreadableException(first, last, e);
-            }
+    private static void readRange(LogTable table, InstanceRanges holes, long first, long last) throws IOException {
+        for (InstanceRanges.Range range : InstanceRanges.of(first, last).minus(holes).ranges()) {
+            table.requireReadable(range.first(), range.last());
+        }
+    }
+
+    /** Returns the holes that a copy has noted. */
+    public static InstanceRanges holesIn(Path directory) throws IOException {
+        return StoreNotes.holesIn(directory.resolve(BackupLayout.STORE));
+    }
+
+    /** The state after an instance is built from the snapshot before it, and from all instances in between. */
+    private static void requireReplayable(LogTable.Loaded loaded, InstanceRanges holes, long last) throws IOException {
+        long base = Objects.requireNonNullElse(loaded.snapshots().floorKey(last), 0L);
+        InstanceRanges needed = holes.intersection(InstanceRanges.of(base + 1, last));
+        if (!needed.isEmpty()) {
+            Long next = loaded.snapshots().higherKey(last);
+            throw new IOException("it lacks " + needed.inWords() + ", so a log can continue after instance "
+                    + (needed.first() - 1) + (next == null ? "" : " or " + next) + ", and not after " + last);
         }
     }
 
@@ -129,7 +127,9 @@ public final class CopyCheck {
      */
     public static LogState stateAfter(Path directory, long last, LogEngine engine) throws IOException {
         try (LogTable table = open(directory, engine)) {
-            Long base = table.load().snapshots().floorKey(last);
+            LogTable.Loaded loaded = table.load();
+            requireReplayable(loaded, holesIn(directory), last);
+            Long base = loaded.snapshots().floorKey(last);
             LogState state =
                     base == null ? LogState.empty() : LogState.of(LogRecords.snapshot(base, table.readSnapshot(base)));
             for (long instance = state.position() + 1; instance <= last; instance++) {
@@ -156,8 +156,10 @@ public final class CopyCheck {
                 return true;
             }
             long last = Math.min(loaded.last(), next.lastOf(loaded.logId()));
+            InstanceRanges holes = holesIn(directory);
             for (long instance = loaded.first(); instance <= last; instance++) {
-                if (RewrittenBatch.headLength(LogRecords.read(instance, table.read(instance)).batch()) > 0) {
+                if (!holes.contains(instance)
+                        && RewrittenBatch.headLength(LogRecords.read(instance, table.read(instance)).batch()) > 0) {
                     return true;
                 }
             }
@@ -192,9 +194,9 @@ public final class CopyCheck {
 
     /**
      * Reads the copy in the directory that the first argument names. The command line has no engine, so it starts this
-     * program. With no further argument, the program reads the whole copy and prints {@code LOG FIRST LAST}. With a
-     * continuation as the second argument, it prints {@code level N RAISED}, the result of {@link #levelToBegin}. If
-     * the copy is damaged, it describes the damage and ends with status 3.
+     * program. With no further argument, the program reads the whole copy and prints {@code LOG FIRST LAST}, and any
+     * holes. With a continuation as the second argument, it prints {@code level N RAISED}, the result of
+     * {@link #levelToBegin}. If the copy is damaged, it describes the damage and ends with status 3.
      */
     public static void main(String[] args) {
         try {
@@ -208,7 +210,8 @@ public final class CopyCheck {
                 return;
             }
             Held held = read(Path.of(args[0]), LogEngine.ROCKS);
-            System.out.println(held.log() + " " + held.first() + " " + held.last());
+            System.out.println(held.log() + " " + held.first() + " " + held.last()
+                    + (held.holes().isEmpty() ? "" : " " + held.holes()));
         } catch (IOException e) {
             System.out.println(e.getClass() == IOException.class ? e.getMessage() : e.toString());
             System.exit(DAMAGED);

@@ -452,8 +452,12 @@ public final class DurableLearnerStore implements LearnerStore {
     public void copyTo(Path target) throws IOException {
         StoreDirectory opened = Objects.requireNonNull(directory);
         Files.createDirectories(target);
+        // The store's own note may lag, or may already lack a hole that is filled during the copy.
+        StoreDamage before = damage.get();
         records.copyTo(target.resolve(opened.engine().getFileName()));
         opened.copyNotesTo(target);
+        StoreDamage after = damage.get();
+        StoreNotes.note(target, before == null ? after : before.with(StoreDamage.holesOf(after)));
     }
 
     /** Returns what checks and fills this store. */

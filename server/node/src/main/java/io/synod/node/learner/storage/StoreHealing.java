@@ -119,6 +119,14 @@ public final class StoreHealing {
         return bytes.get();
     }
 
+    /** Replaces the files that have confirmed holes by sound ones, which can be copied. Returns all holes. */
+    public InstanceRanges mendHoles() throws IOException, InterruptedException {
+        for (Range hole : damage.holes().minus(damage.unexamined()).ranges()) {
+            work.change(engine -> engine.mend(hole));
+        }
+        return damage.holes();
+    }
+
     /** Returns a damaged instance if it can be read after all; otherwise null, once no file has its bytes. */
     public @Nullable Delivered readOrDrop(long instance) throws IOException, InterruptedException {
         List<@Nullable Delivered> outcome = new ArrayList<>();

@@ -10,7 +10,6 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
-import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.storage.StoreFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -320,16 +319,15 @@ class CheckpointStoreTests {
     /** A learner would continue from it, and hand it to others. */
     @Test
     void theLearnersStateInADamagedCheckpointIsNeitherServedNorStartedOn() throws IOException {
-        CheckpointStore store = open();
-        Checkpoint stored = put(store, 10, 1_000);
-        Path file = file();
-        byte[] whole = Files.readAllBytes(file);
         for (int at : new int[] {0, 5, 15, 25, 33, 100, 500, 538}) {
-            byte[] flipped = whole.clone();
+            CheckpointStore store = open();
+            Checkpoint stored = put(store, 10, 1_000);
+            Path file = file();
+            byte[] flipped = Files.readAllBytes(file);
             flipped[at] ^= 8;
             Files.write(file, flipped);
-            assertThatThrownBy(this::open).as("byte %s", at).isInstanceOf(StoreUnusableException.class)
-                    .hasMessageContaining(file + " is damaged");
+            assertThat(open().all()).as("byte %s", at).isEmpty();
+            Files.write(file, flipped);
             assertThatThrownBy(() -> store.state(stored)).as("byte %s", at).isInstanceOf(IOException.class)
                     .hasMessageContaining(file + " is damaged");
             assertThat(store.all()).isEmpty();
@@ -337,13 +335,11 @@ class CheckpointStoreTests {
     }
 
     @Test
-    void aCheckpointThatIsCutOffRefusesTheStartAndIsNamed() throws IOException {
-        put(open(), 10, 1_000);
-        byte[] whole = Files.readAllBytes(file());
+    void aCheckpointThatIsCutOffIsLostAndStopsNoStart() throws IOException {
         for (int length : new int[] {0, 3, 40, 540}) {
-            Files.write(file(), Arrays.copyOf(whole, length));
-            assertThatThrownBy(this::open).as("%s bytes", length).isInstanceOf(StoreUnusableException.class)
-                    .hasMessageContaining(file() + (length < 32 ? " is cut short" : " is damaged"));
+            Checkpoint stored = put(open(), 10, 1_000);
+            Files.write(file(), Arrays.copyOf(Files.readAllBytes(file()), length));
+            assertThat(open().lostNames()).as("%s bytes", length).containsExactly(stored.name());
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.protocol.InstanceRanges;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,8 @@ class CopyCheckTests {
     @Test
     void aWholeCopySaysWhatItHoldsAndStaysAsItIs() throws IOException {
         List<String> before = listing();
-        assertThat(CopyCheck.read(copy(), LogEngine.ROCKS)).isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, 100));
+        assertThat(CopyCheck.read(copy(), LogEngine.ROCKS))
+                .isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, 100, InstanceRanges.NONE));
         assertThat(listing()).isEqualTo(before);
     }
 

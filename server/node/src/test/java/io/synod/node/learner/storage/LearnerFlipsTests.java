@@ -12,6 +12,7 @@ import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.node.Logged;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
@@ -127,7 +128,7 @@ class LearnerFlipsTests {
         new BitFlips(backup, flip -> {
             try {
                 assertThat(CopyCheck.read(flip.directory(), LogEngine.ROCKS))
-                        .isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, written.size()));
+                        .isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, written.size(), InstanceRanges.NONE));
             } catch (IOException e) {
                 assertThat(e).hasMessageContaining(String.valueOf(flip.file().getFileName()));
                 return;

@@ -1,0 +1,82 @@
+package io.synod.node.learner.repair;
+
+import io.synod.checkpoint.Checkpoint;
+import io.synod.logging.Logger;
+import io.synod.logging.ProgressLog;
+import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.storage.DurableLearnerStore;
+import io.synod.node.learner.storage.KeptRetention;
+import io.synod.node.learner.storage.StoreHealing;
+import io.synod.protocol.InstanceRanges;
+import io.synod.retention.Holding;
+import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inspects the data of a learner with a disk. Thread-safe.
+ *
+ * @param fetcher null if the learner calls no peers
+ */
+public record StoreInspection(KeptRetention.Storage storage, CheckpointStore checkpoints, StoreTurn turn,
+        PeerHoldings holdings, Scrubber scrubber, @Nullable MissingCheckpoints fetcher, Scheduler scheduler)
+        implements Inspection {
+
+    private static final Duration HEALING_MAX = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    @Override
+    public void checkAll() throws IOException, InterruptedException {
+        DurableLearnerStore store = storage.store();
+        if (store.failure() != null) {
+            // A store that has failed can note and mend nothing, and has said so.
+            return;
+        }
+        ProgressLog progress = new ProgressLog(Logger.of(StoreInspection.class), scheduler::nanoTime);
+        long last = store.stored();
+        for (long next = store.first(); next <= last;) {
+            long instance = next;
+            next = Math.max(turn.take(() -> store.healing().check(instance)).covered().last() + 1, store.first());
+            progress.report("Has checked the store up to instance {} of {}", instance, last);
+        }
+        var unusedBytes = turn.take(store.healing()::checkOtherFiles);
+        for (Checkpoint checkpoint : checkpoints.all()) {
+            var unused = checkpoints.check(checkpoint);
+        }
+        storage.files().mend();
+    }
+
+    @Override
+    public void checkSoon() {
+        var unused = scrubber.request();
+    }
+
+    @Override
+    public void awaitHealing() throws IOException, InterruptedException {
+        DurableLearnerStore store = storage.store();
+        if (store.failure() != null) {
+            return;
+        }
+        if (fetcher != null && !checkpoints.lostNames().isEmpty()) {
+            var unused = fetcher.refresh(checkpoints.lostNames());
+        }
+        long endNanos = scheduler.nanoTime() + HEALING_MAX.toNanos();
+        while (isHealing() && scheduler.nanoTime() - endNanos < 0) {
+            scheduler.sleep(POLL);
+        }
+        InstanceRanges holes = store.damage() == null ? InstanceRanges.NONE : turn.take(store.healing()::mendHoles);
+        if (!holes.isEmpty() && store.snapshots().stream().allMatch(snapshot -> snapshot < holes.last())) {
+            throw new IOException("this learner cannot read " + holes.inWords() + ", and has no later snapshot yet");
+        }
+    }
+
+    private boolean isHealing() {
+        StoreHealing healing = storage.store().healing();
+        Holding own = holdings.own();
+        InstanceRanges elsewhere = holdings.census().readable();
+        return healing.lacksSnapshot() || !healing.unexamined().isEmpty()
+                || !own.holes().intersection(elsewhere).isEmpty()
+                || own.wantsEarlier() && elsewhere.contains(own.first() - 1);
+    }
+}

@@ -1,0 +1,101 @@
+package io.synod.node;
+
+import static io.synod.node.InProcessCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.answer.BackupManifest;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.call.Backups;
+import io.synod.node.learner.storage.CopyCheck;
+import io.synod.node.learner.storage.LogEngine;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.NodeType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Damage that a backup meets is healed, or else named. */
+@Tag("slow")
+@Timeout(90)
+class DamagedBackupTests {
+
+    private static final String LEARNER = "learner-0";
+
+    @TempDir
+    private Path directory;
+
+    /** Returns a cluster whose first learner has its log only in sorted files. */
+    private InProcessCluster cluster(int learners) throws Exception {
+        InProcessCluster cluster = new InProcessCluster(directory,
+                Map.of(NodeType.ACCEPTOR, 1, NodeType.PROPOSER, 1, NodeType.LEARNER, learners));
+        for (int round = 0; round < 100; round++) {
+            cluster.submit(500);
+        }
+        var _ = cluster.read(LEARNER);
+        cluster.stop(LEARNER);
+        cluster.start(LEARNER);
+        until(() -> cluster.node(LEARNER).learner().repairs().holdings().census().holdings().size() == learners);
+        return cluster;
+    }
+
+    private Path largestFile() throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve(LEARNER + "/learner/store/engine"))) {
+            return files.filter(file -> file.toString().endsWith(".sst"))
+                    .max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
+        }
+    }
+
+    private static void rot(Path file) throws IOException {
+        FileTime written = Files.getLastModifiedTime(file);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.setLastModifiedTime(Files.write(file, bytes, StandardOpenOption.WRITE), written);
+    }
+
+    @Test
+    void aBackupWaitsForTheHealingOfWhatItFinds() throws Exception {
+        try (InProcessCluster cluster = cluster(2)) {
+            rot(largestFile());
+
+            assertThat(cluster.node(LEARNER).learner().backups().take("copy").holes()).isNull();
+            assertThat(cluster.read(LEARNER)).isEqualTo(cluster.submitted());
+        }
+    }
+
+    @Test
+    void aHoleThatNobodyFillsIsGivenOnlyToACallerThatAsksForIt() throws Exception {
+        try (InProcessCluster cluster = cluster(1)) {
+            LearnerPart learner = cluster.node(LEARNER).learner();
+            Backups backups = learner.backups();
+            until(() -> Objects.requireNonNull(learner.repairs().scrubber()).progress().passes() > 0);
+            var _ = backups.take("copy");
+            Path file = largestFile();
+            rot(file);
+            var _ = backups.take("copy");
+            assertThatThrownBy(() -> backups.file("copy", "store/engine/" + file.getFileName()))
+                    .hasMessageContaining("cannot be read");
+            until(() -> learner.store().damage() != null);
+
+            assertThatThrownBy(() -> backups.take("copy")).hasMessageContaining("cannot be read (instance");
+            BackupManifest copy = backups.take("copy", true);
+
+            InstanceRanges holes = learner.held().holding().holes();
+            assertThat(holes).hasToString(copy.holes());
+            Path files = directory.resolve(LEARNER + "/learner/backup/copy-copy");
+            assertThat(CopyCheck.stateAfter(files, copy.instance(), LogEngine.ROCKS).values()).isEqualTo(50_000);
+            assertThatThrownBy(() -> CopyCheck.stateAfter(files, holes.last(), LogEngine.ROCKS))
+                    .hasMessageContaining("can continue after instance " + (holes.first() - 1) + " or ");
+        }
+    }
+}
