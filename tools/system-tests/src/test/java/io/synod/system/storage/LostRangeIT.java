@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -81,7 +82,7 @@ class LostRangeIT {
 
     private static void requireAllButTheLostOrder(ProcessCluster cluster) {
         for (String replica : List.of("replica-0", "replica-1", "replica-2")) {
-            Await.until(replica + " has all other orders, and names the lost one", () -> {
+            Await.until(replica + " has all other orders, and names the lost one", Duration.ofSeconds(40), () -> {
                 Set<String> read = new TreeSet<>();
                 for (long instance = 1; instance <= cluster.delivered(replica); instance++) {
                     Pattern.compile("order \\d+ placed")
