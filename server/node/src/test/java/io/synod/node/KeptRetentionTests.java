@@ -200,8 +200,10 @@ class KeptRetentionTests {
             cluster.stop(FIRST);
             Files.writeString(note(FIRST), Files.readString(note(FIRST)).replace("900d", "100d"));
 
-            assertThatThrownBy(() -> cluster.start(FIRST, "learner.retention.age=1d"))
-                    .hasMessageContaining(note(FIRST).toString()).hasMessageContaining("checksum");
+            cluster.start(FIRST, "learner.retention.age=1d");
+            awaitLimits(cluster, FIRST, "age=900d,bytes=2GB,instances=10000000");
+            cluster.stop(FIRST);
+            Files.writeString(note(FIRST), "age=100d");
 
             cluster.start(FIRST, "learner.retention.age=1d", "learner.retention.bytes=1GB",
                     "learner.retention.instances=5");
