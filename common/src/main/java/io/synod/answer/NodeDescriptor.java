@@ -25,6 +25,8 @@ public record NodeDescriptor(
         @JsonDoc("The view of each role") Map<String, Object> roles,
         @JsonDoc(value = "What the learner keeps of the log, and who has yet to read it; null for a node without"
                 + " a learner") @Nullable LogSummary log,
+        @JsonDoc(value = "The learner's holes, its scrub and its healing; null for a node without a learner",
+                opaque = true) @Nullable HistoryStatus history,
         @JsonDoc(value = "The instances that the learner holds, and by which limits; null without a learner",
                 opaque = true, optional = true) @Nullable Holding holding) {
 

@@ -59,6 +59,7 @@ public final class CheckpointStore {
     /** The store checks for room before each stretch of this many bytes. */
     private static final int ROOM_BYTES = 1 << 20;
 
+    private final AtomicLong damagedFiles = new AtomicLong();
     private final Path directory;
     private final LostCheckpoints lost;
     /** The lists of skipped commands that are listed, and cannot be read. */
@@ -124,6 +125,7 @@ public final class CheckpointStore {
             if (named == null || !LostCheckpoints.isDamage(e)) {
                 throw e;
             }
+            damagedFiles.incrementAndGet();
             lost.add(file, named, e);
             if (named.name().startsWith(ObjectLayout.SKIPS)) {
                 // With a length of 0, a download that fails would look like an empty list.
@@ -498,6 +500,11 @@ public final class CheckpointStore {
         }
     }
 
+    /** Returns how often {@link #check} has found damage. */
+    public long damagedFiles() {
+        return damagedFiles.get();
+    }
+
     /** Reads a whole checkpoint, sets it aside if it is damaged, and returns how many bytes that has read. */
     public long check(Checkpoint checkpoint) throws IOException {
         Path file = file(checkpoint.name(), checkpoint.instance());
@@ -521,6 +528,7 @@ public final class CheckpointStore {
             if (!LostCheckpoints.isDamage(e)) {
                 throw e;
             }
+            damagedFiles.incrementAndGet();
             lost.add(file, new FileName(checkpoint.name(), checkpoint.instance()), e);
             if (checkpoint.name().startsWith(ObjectLayout.SKIPS)) {
                 lostLists.add(checkpoint);

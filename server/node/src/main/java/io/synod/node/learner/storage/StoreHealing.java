@@ -28,6 +28,7 @@ public final class StoreHealing {
     private final StoredRecords records;
     private final KnownDamage damage;
     private final Supplier<LogExtent> extent;
+    private final AtomicLong droppedSnapshots = new AtomicLong();
 
     StoreHealing(StoreWork work, KnownDamage damage, Supplier<LogExtent> extent) {
         this.work = work;
@@ -114,6 +115,7 @@ public final class StoreHealing {
         for (long instance : lost) {
             log.error("The snapshot at instance {} was damaged, and is dropped. No value is lost with it", instance);
             work.commit(new LogChange.SnapshotDropped(instance));
+            droppedSnapshots.incrementAndGet();
         }
         damage.doubtSnapshots(false);
         return bytes.get();
@@ -125,6 +127,11 @@ public final class StoreHealing {
             work.change(engine -> engine.mend(hole));
         }
         return damage.holes();
+    }
+
+    /** Returns how many damaged snapshots were dropped since the start. */
+    public long droppedSnapshots() {
+        return droppedSnapshots.get();
     }
 
     /** Returns a damaged instance if it can be read after all; otherwise null, once no file has its bytes. */
