@@ -70,6 +70,9 @@ class DamagedBackupTests {
 
             assertThat(cluster.node(LEARNER).learner().backups().take("copy").holes()).isNull();
             assertThat(cluster.read(LEARNER)).isEqualTo(cluster.submitted());
+
+            Files.delete(largestFile());
+            assertThat(cluster.node(LEARNER).learner().backups().take("copy").holes()).isNull();
         }
     }
 

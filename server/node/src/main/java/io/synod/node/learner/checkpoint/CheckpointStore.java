@@ -500,7 +500,7 @@ public final class CheckpointStore {
         }
     }
 
-    /** Returns how often {@link #check} has found damage. */
+    /** Returns how many checkpoints were found damaged or missing since the start. */
     public long damagedFiles() {
         return damagedFiles.get();
     }
