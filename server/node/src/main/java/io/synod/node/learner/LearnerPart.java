@@ -226,7 +226,8 @@ public final class LearnerPart implements RolePart {
         repairer.add(new MissingOrigins(log, index, peers, origins::save));
         repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
         PeerHoldings holdings =
-                new PeerHoldings(this::held, log, peers, () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
+                new PeerHoldings(this::held, log, peers,
+                        () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()));
@@ -425,7 +426,8 @@ public final class LearnerPart implements RolePart {
     /** Returns what this learner holds of the log. */
     public HeldLog held() {
         return new HeldLog(role().id(), log.logId(),
-                retention == null ? Holding.inMemory(log.first(), log.last()) : retention.holding(catchUp.behindThrough(), givenUpThrough()));
+                retention == null ? Holding.inMemory(log.first(), log.last())
+                        : retention.holding(catchUp.behindThrough(), givenUpThrough()));
     }
 
     /** Checks and heals the stored log. */
@@ -476,7 +478,7 @@ public final class LearnerPart implements RolePart {
         if (fetcher != null) {
             fetcher.stop();
         }
-        if (retention != null ) {
+        if (retention != null) {
             retention.stop();
         }
 

@@ -8,6 +8,7 @@ import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.protocol.InstanceRanges;
+import io.synod.retention.Census;
 import io.synod.retention.Holding;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
@@ -74,9 +75,10 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
     private boolean isHealing() {
         StoreHealing healing = storage.store().healing();
         Holding own = holdings.own();
-        InstanceRanges elsewhere = holdings.census().readable();
+        // What a peer has last said may end before a hole, so only a certain loss ends the wait early.
+        Census census = holdings.census();
         return healing.lacksSnapshot() || !healing.unexamined().isEmpty()
-                || !own.holes().intersection(elsewhere).isEmpty()
-                || own.wantsEarlier() && elsewhere.contains(own.first() - 1);
+                || !own.holes().minus(census.lost()).isEmpty()
+                || own.wantsEarlier() && census.readable().contains(own.first() - 1);
     }
 }

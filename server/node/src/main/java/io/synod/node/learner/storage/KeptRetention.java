@@ -241,7 +241,8 @@ public final class KeptRetention {
         LogExtent stored = extent();
         long cut = stored.marks().firstKey();
         InstanceRanges holes = StoreDamage.holesOf(storage.store.damage()).above(cut);
-        return new Holding(true, cut + 1, storage.store.stored(), new Holding.Lack(holes, behindThrough, givenUpThrough),
+        return new Holding(true, cut + 1, storage.store.stored(),
+                new Holding.Lack(holes, behindThrough, givenUpThrough),
                 now.log.isInLog() ? now.cluster : now.kept,
                 now.log.policy().ordered(), now.limits, stored.reach(learner.storing(), scheduler.currentTimeMillis()));
     }
