@@ -49,7 +49,6 @@ final class Eraser implements AutoCloseable {
     /** The loop copies this many bytes into its window in about a millisecond. */
     private static final long GROUP_BYTES = 4 << 20;
 
-    
 
     private final Learner learner;
     private final Loop loop;

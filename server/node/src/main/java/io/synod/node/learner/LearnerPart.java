@@ -13,6 +13,7 @@ import io.synod.learner.state.LogState;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.CheckpointCalls;
+import io.synod.node.learner.call.ClaimNumbers;
 import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ErasureCalls;
@@ -20,6 +21,7 @@ import io.synod.node.learner.call.FailureMessages;
 import io.synod.node.learner.call.LogStates;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.OwnAppends;
+import io.synod.node.learner.call.QuietRenewals;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
@@ -32,6 +34,8 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.HeldLog;
+import io.synod.node.learner.peer.LeaseCall;
+import io.synod.node.learner.peer.LeaseSender;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
@@ -98,14 +102,15 @@ public final class LearnerPart implements RolePart {
     private final StreamIndex index;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
-
+    private final QuietRenewals quietRenewals;
+    private final LeaseCall leaseCall;
+    private final LeaseSender leaseSender;
     private final FailureMessages failureMessages;
     private final LogSummaries summaries;
     private final Trims trims;
     private final ErasureCalls erasures;
     private final Backups backups;
     private final KeptErasures erasureRecord;
-
     private final InheritedErasures inherited;
     private final Eraser eraser;
     private final PeerServer peerServer;
@@ -174,10 +179,15 @@ public final class LearnerPart implements RolePart {
         }
         this.retentionCalls = new RetentionCalls(onDisk, loop, log, scheduler, isUpgraded, isAdded,
                 () -> host.memberships().get().newest().layout().learners() > 1);
-        this.consumers = new Consumers(role, loop, log, index, kept, scheduler);
+        this.consumers = new Consumers(role, loop, log, index, kept,
+                new ClaimNumbers(platform.random(), host.isAlone()), scheduler);
         log.fenceBy(consumers::requireEpoch);
+        this.quietRenewals = new QuietRenewals(configuration.id(), consumers, host.memberships(), scheduler);
+        this.leaseCall = new LeaseCall(peers);
+        this.leaseSender = new LeaseSender(peers, leaseCall);
         this.consumerCalls = new ConsumerCalls(consumers,
-                new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), readIndexes, scheduler);
+                new OwnAppends(relays, role.relay(), loop, platform.random(), scheduler), quietRenewals, readIndexes,
+                scheduler);
         MissingFailures failures = new MissingFailures(log, peers, repairer);
         repairer.add(failures);
         this.failureMessages = new FailureMessages(log, failures::fetch);
@@ -366,6 +376,19 @@ public final class LearnerPart implements RolePart {
         return consumerCalls;
     }
 
+    public QuietRenewals quietRenewals() {
+        return quietRenewals;
+    }
+
+    public LeaseCall leaseCall() {
+        return leaseCall;
+    }
+
+    /** Returns what carries renewals to the other learners over HTTP. */
+    public QuietRenewals.Peers leasePeers() {
+        return leaseSender::tell;
+    }
+
     public FailureMessages failureMessages() {
         return failureMessages;
     }
@@ -481,9 +504,8 @@ public final class LearnerPart implements RolePart {
         if (retention != null) {
             retention.stop();
         }
-
+        leaseSender.stop();
         inherited.stop();
-
         eraser.close();
         checkpointCalls.close();
         objects.close();

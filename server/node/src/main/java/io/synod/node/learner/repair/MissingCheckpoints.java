@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 public final class MissingCheckpoints {
 
     private static final Logger logger = Logger.of(MissingCheckpoints.class);
-
     private static final String STOPPED = "this learner is stopping";
 
     private final CheckpointExchange exchange;
@@ -51,7 +50,6 @@ public final class MissingCheckpoints {
     /** The callers that wait, each for its doubt. */
     private final Map<Long, CompletableFuture<Optional<String>>> waiting = new ConcurrentHashMap<>();
     private final AtomicLong demands = new AtomicLong();
-
     private volatile boolean isStopped;
     /** The membership for which the learner is settled, until the learner has been told. */
     private @Nullable Integer untold;

@@ -14,7 +14,6 @@ import java.util.List;
 final class StoreErasures {
 
     private static final Logger log = Logger.of(StoreErasures.class);
-    
     private final Path path;
     private final StoredRecords records;
     private final StoreWork work;
