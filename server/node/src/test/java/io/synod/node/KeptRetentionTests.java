@@ -72,6 +72,25 @@ class KeptRetentionTests {
     }
 
     @Test
+    void aDamagedNoteStopsNeitherAStartNorABackupAndLowersNoLimit() throws Exception {
+        String limits = "age=30d,bytes=2GB,instances=10000000";
+        try (InProcessCluster cluster = cluster("learner.retention.age=30d")) {
+            cluster.submit(1);
+            awaitLimits(cluster, FIRST, limits);
+            cluster.stop(FIRST);
+            Files.writeString(note(FIRST), "age=3d");
+
+            cluster.start(FIRST, "learner.retention.age=10d");
+
+            assertThat(cluster.read(FIRST)).isEqualTo(cluster.submitted());
+            assertThat(reported(cluster, FIRST)).isEqualTo(limits);
+            Files.writeString(note(FIRST), "age=3d");
+            var _ = cluster.node(FIRST).learner().backups().take("copy");
+            assertThat(note(FIRST)).content().contains("age=30d");
+        }
+    }
+
+    @Test
     void k3AConfigurationRaisesTheLimitsOfAllLearnersAndLowersNone() throws Exception {
         try (InProcessCluster cluster = cluster()) {
             cluster.submit(1);
@@ -181,8 +200,10 @@ class KeptRetentionTests {
             cluster.stop(FIRST);
             Files.writeString(note(FIRST), Files.readString(note(FIRST)).replace("900d", "100d"));
 
-            assertThatThrownBy(() -> cluster.start(FIRST, "learner.retention.age=1d"))
-                    .hasMessageContaining(note(FIRST).toString()).hasMessageContaining("checksum");
+            cluster.start(FIRST, "learner.retention.age=1d");
+            awaitLimits(cluster, FIRST, "age=900d,bytes=2GB,instances=10000000");
+            cluster.stop(FIRST);
+            Files.writeString(note(FIRST), "age=100d");
 
             cluster.start(FIRST, "learner.retention.age=1d", "learner.retention.bytes=1GB",
                     "learner.retention.instances=5");

@@ -125,7 +125,7 @@ public final class LearnerPart implements RolePart {
     /**
      * Builds the part, and opens the checkpoints.
      *
-     * @throws StoreUnusableException if a checkpoint is damaged
+     * @throws StoreUnusableException if the checkpoints or the retention cannot be used
      * @throws IOException if the copies of earlier backups cannot be deleted, or the record of erasures read
      */
     public LearnerPart(LearnerHost host, Recovered learner) throws IOException {
@@ -197,8 +197,9 @@ public final class LearnerPart implements RolePart {
                 () -> host.memberships().get().newest().layout().learners(), configuration.excludeAfter());
         this.erasures = new ErasureCalls(role, loop,
                 configuration.reliesOnOtherDisks() ? new DurablePeers(peers) : null, scheduler);
-        this.backups = new Backups(configuration.cluster(), configuration.id(), configuration.directory(), log, store,
-                checkpoints, scheduler);
+        this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
+                configuration.directory(), log, store, checkpoints,
+                repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
         this.eraser = new Eraser(repairs, store, checkpoints, backups);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
@@ -236,7 +237,8 @@ public final class LearnerPart implements RolePart {
         repairer.add(new MissingOrigins(log, index, peers, origins::save));
         repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
         PeerHoldings holdings =
-                new PeerHoldings(this::held, log, peers, () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
+                new PeerHoldings(this::held, log, peers,
+                        () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()));
@@ -253,7 +255,8 @@ public final class LearnerPart implements RolePart {
         }
         LearnerRetention.Settings settings = learner.storage().configuration().retention();
         LogState state = role().logState();
-        RetentionNote note = storage.note(settings, state.sessions().streams() != null || index.isUsed());
+        RetentionNote note = storage.note(settings, state.retention(),
+                state.sessions().streams() != null || index.isUsed());
         return new KeptRetention(learner.storage().platform().machines().retention(settings, note, state.retention()),
                 storage, role(), scheduler());
     }
@@ -447,7 +450,8 @@ public final class LearnerPart implements RolePart {
     /** Returns what this learner holds of the log. */
     public HeldLog held() {
         return new HeldLog(role().id(), log.logId(),
-                retention == null ? Holding.inMemory(log.first(), log.last()) : retention.holding(catchUp.behindThrough(), givenUpThrough()));
+                retention == null ? Holding.inMemory(log.first(), log.last())
+                        : retention.holding(catchUp.behindThrough(), givenUpThrough()));
     }
 
     /** Checks and heals the stored log. */
@@ -498,7 +502,7 @@ public final class LearnerPart implements RolePart {
         if (fetcher != null) {
             fetcher.stop();
         }
-        if (retention != null ) {
+        if (retention != null) {
             retention.stop();
         }
         leaseSender.stop();

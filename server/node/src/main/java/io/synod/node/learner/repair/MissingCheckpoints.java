@@ -126,7 +126,8 @@ public final class MissingCheckpoints {
         }
         LogId own = log.hasFormerName() ? LogId.UNKNOWN : log.logId();
         PeerAddresses peers = calls.addresses().get();
-        CheckpointHoldings holdings = new CheckpointHoldings(own, number, log.firstKept(), newest, copies);
+        CheckpointHoldings holdings =
+                new CheckpointHoldings(own, number, log.firstKept(), newest, copies, store.lostNames());
         for (ExchangeEffect effect : exchange.step(holdings,
                 Need.named(peers.members()), Need.named(peers.removed()), scheduler.nanoTime())) {
             switch (effect) {

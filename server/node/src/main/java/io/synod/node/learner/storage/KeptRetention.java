@@ -42,11 +42,12 @@ public final class KeptRetention {
 
         /**
          * Returns what the learner begins with.
+         * @param log what the stored log says
          *
          * @param hasStreams whether the stored log is known to have streams
          */
-        public RetentionNote note(LearnerRetention.Settings settings, boolean hasStreams) {
-            RetentionNote stored = files.stored();
+        public RetentionNote note(LearnerRetention.Settings settings, LogRetention log, boolean hasStreams) {
+            RetentionNote stored = files.storedOrRebuilt(log);
             if (stored != null) {
                 return stored;
             }
@@ -240,7 +241,8 @@ public final class KeptRetention {
         LogExtent stored = extent();
         long cut = stored.marks().firstKey();
         InstanceRanges holes = StoreDamage.holesOf(storage.store.damage()).above(cut);
-        return new Holding(true, cut + 1, storage.store.stored(), new Holding.Lack(holes, behindThrough, givenUpThrough),
+        return new Holding(true, cut + 1, storage.store.stored(),
+                new Holding.Lack(holes, behindThrough, givenUpThrough),
                 now.log.isInLog() ? now.cluster : now.kept,
                 now.log.policy().ordered(), now.limits, stored.reach(learner.storing(), scheduler.currentTimeMillis()));
     }

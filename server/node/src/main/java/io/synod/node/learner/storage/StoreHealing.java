@@ -121,6 +121,14 @@ public final class StoreHealing {
         return bytes.get();
     }
 
+    /** Replaces the files that have confirmed holes by sound ones, which can be copied. Returns all holes. */
+    public InstanceRanges mendHoles() throws IOException, InterruptedException {
+        for (Range hole : damage.holes().minus(damage.unexamined()).ranges()) {
+            work.change(engine -> engine.mend(hole));
+        }
+        return damage.holes();
+    }
+
     /** Returns how many damaged snapshots were dropped since the start. */
     public long droppedSnapshots() {
         return droppedSnapshots.get();
