@@ -4,6 +4,7 @@ import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
@@ -67,6 +68,7 @@ public final class ClusterChecker {
 
     /** The last instance that was taken over from a former log. */
     private long takenOver;
+    private boolean demandsDisks;
     private final LearnerMirrors learners;
     private final Map<Ballot, LogId> logsOfBallots = new TreeMap<>();
     private final DecidedLevels levels;
@@ -89,6 +91,11 @@ public final class ClusterChecker {
         this.acceptors = new AcceptorMirror[ids];
         this.commitFailed = new boolean[ids];
         this.learners = new LearnerMirrors(learners, log, checks);
+    }
+
+    /** Says that some member always has a disk and is never excluded, so that no trim may rest on memory alone. */
+    public void demandDisks() {
+        demandsDisks = true;
     }
 
     public LogMirror log() {
@@ -291,9 +298,19 @@ public final class ClusterChecker {
         }
     }
 
-    /** A learner finds an instance of its store damaged. */
-    public void learnerDamaged(int learner, long instance) {
-        learners.get(learner).damage(instance);
+    /** A learner is told of holes in its store. */
+    public void learnerDamaged(int learner, InstanceRanges holes) {
+        learners.get(learner).damage(holes);
+    }
+
+    /** A learner's store knows of no other holes than these any more. */
+    public void learnerHealed(int learner, InstanceRanges left) {
+        learners.get(learner).healAllBut(left);
+    }
+
+    /** A learner starts with an instance up to which an operator has given its holes up; 0 for none. */
+    public void learnerGaveUp(int learner, long through) {
+        learners.get(learner).passHoles(Math.max(through, dropped));
     }
 
     /** The last instance that a learner has delivered. */
@@ -382,6 +399,8 @@ public final class ClusterChecker {
                         acceptor,
                         trimmed.trimPoint(),
                         durable);
+                checks.that(!demandsDisks || learners.wasEverOnADisk(trimmed.trimPoint()), "S9",
+                        "acceptor %d trims to %d, which no learner has had on a disk", acceptor, trimmed.trimPoint());
                 mirror.writeTrim(trimmed.trimPoint());
             }
             case AcceptorWrite.ToldToRejoin told -> checks.that(
@@ -446,6 +465,7 @@ public final class ClusterChecker {
             case AcceptorBeacon state -> {
                 checkWatermark(from, state.watermark());
                 dropped = Math.max(dropped, state.trimPoint());
+                learners.trimmed(dropped);
             }
             case LearnerRegistered ok -> checkWatermark(from, ok.watermark());
             case Report report -> learners.sent(from, report, formation.log());

@@ -7,7 +7,10 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.storage.Remnants;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.simulation.random.SeededRandom;
@@ -22,10 +25,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +51,9 @@ public final class LearnerDisk {
     private final NavigableMap<byte[], byte[]> index = SimulatedIndexEngine.newRecords();
     /** The checkpoints in which a bit has flipped. Nobody knows that until they are read. */
     private final Set<Checkpoint> damagedCheckpoints = new HashSet<>();
-    private boolean isDamaged;
+    /** The tables of the remnants that the last start has found or made, by directory. */
+    private final Map<Path, LogFiles> remnants = new TreeMap<>();
+    private final Set<LearnerDisk> mounted = new LinkedHashSet<>();
     private boolean hasFailed;
     private boolean isFull;
 
@@ -81,7 +89,8 @@ public final class LearnerDisk {
     }
 
     LogFiles tableIn(Path engine) throws IOException {
-        return tables.get(Integer.parseInt(Files.readString(engine.resolve(TABLE))));
+        LearnerDisk owner = mounted.stream().filter(one -> engine.startsWith(one.directory)).findFirst().orElse(this);
+        return owner.tables.get(Integer.parseInt(Files.readString(engine.resolve(TABLE))));
     }
 
     /** The product drops an index by deleting its directory. */
@@ -114,6 +123,8 @@ public final class LearnerDisk {
     /** Fills an empty disk with some instances of a log that no cluster of this run has. */
     public void fillWith(LogId other, long instances) {
         table().logId = other;
+        table().last = instances;
+        table().readable.set(1, Math.toIntExact(instances + 1));
         for (long instance = 1; instance <= instances; instance++) {
             table().instances.put(instance, LogRecords.record(new Delivered(instance, Bytes.EMPTY, List.of())));
         }
@@ -132,6 +143,12 @@ public final class LearnerDisk {
         });
     }
 
+    /** Lets this disk's learner read a backup on another disk, and returns the directory in which it finds that. */
+    public Path mount(LearnerDisk backup) {
+        mounted.add(backup);
+        return backup.directory;
+    }
+
     /** Makes the store another learner's own, as a restore does. */
     public void handOver(int learner, StorageId storageId) {
         Path file = directory.resolve(BackupLayout.IDENTITY);
@@ -144,13 +161,41 @@ public final class LearnerDisk {
 
     /** Flips a bit in the record of a stored instance. */
     public void damage(long instance) {
-        table().damaged.add(instance);
-        isDamaged = true;
+        table().readable.clear(Math.toIntExact(instance));
     }
 
-    /** Whether a bit has ever flipped in the store. */
+    /** Removes the file that has some instances. */
+    public void remove(Range instances) {
+        table().instances.subMap(instances.first(), instances.last() + 1).clear();
+        table().readable.clear(Math.toIntExact(instances.first()), Math.toIntExact(instances.last() + 1));
+    }
+
+    /** Flips a bit in the snapshots at some instances, and returns whether any of them was sound. */
+    public boolean damageSnapshots(Range instances) {
+        return table().damagedSnapshots
+                .addAll(table().snapshots.subMap(instances.first(), instances.last() + 1).keySet());
+    }
+
+    /** Looks for remnants, which only a start makes. */
+    public void findRemnants() {
+        for (Path remnant : read(() -> Remnants.in(directory))) {
+            remnants.put(remnant, read(() -> tableIn(remnant.resolve(BackupLayout.STORE).resolve(ENGINE))));
+        }
+    }
+
+    /** The instances that can be read in the store or in a remnant. */
+    public InstanceRanges sound() {
+        remnants.keySet().removeIf(Files::notExists);
+        return remnants.values().stream().map(LogFiles::sound).reduce(table().sound(), InstanceRanges::union);
+    }
+
+    public boolean hasRemnant() {
+        return remnants.keySet().stream().anyMatch(Files::exists);
+    }
+
+    /** Whether the store has damage that is not healed yet. */
     public boolean isDamaged() {
-        return isDamaged;
+        return !table().holes().isEmpty() || table().hasDamagedSnapshot() || hasRemnant();
     }
 
     /** Flips a bit at the end of one of the checkpoints, and returns that checkpoint; null if there is none. */

@@ -4,6 +4,8 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerOutput;
 import io.synod.learner.setup.LearnerRecovery;
+import io.synod.learner.setup.StoreDamage;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
@@ -16,6 +18,7 @@ import io.synod.simulation.disk.LogFiles;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.learner.Backup;
 import io.synod.simulation.learner.BackupOperator;
+import io.synod.simulation.learner.CopiesCheck;
 import io.synod.simulation.learner.ErasureCheck;
 import io.synod.simulation.learner.HostedLearner;
 import io.synod.simulation.learner.KeepingCheck;
@@ -27,6 +30,7 @@ import io.synod.simulation.learner.SpreadCheck;
 import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.learner.Uploads;
 import io.synod.simulation.learner.VouchingCheck;
+import io.synod.simulation.learner.WholenessCheck;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
@@ -42,6 +46,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +63,6 @@ public final class LearnerStores {
     private final Checks checks;
     private final Surroundings around;
     private final SpreadCheck spread = new SpreadCheck();
-    private final boolean memory;
     private final @Nullable LearnerDisk[] disks;
     /** The directories of learners that run on one of another log. */
     private final @Nullable LearnerDisk[] lent;
@@ -84,17 +88,25 @@ public final class LearnerStores {
         this.checker = checker;
         this.checks = checks;
         LearnerHttp http = new LearnerHttp(events, options.network(), random.fork("http"), connects);
+        CopiesCheck copies = new CopiesCheck(options, this::ownDisk, checker, checks);
         this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
                 new RetentionCheck(options, events, http, random.fork("retention"), checker, checks),
-                new SkipCheck(events, http, checks, trace),
+                new SkipCheck(options, events, http, copies, checks, trace), copies,
                 new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), faults, trace);
-        this.memory = options.cluster().learnerMemory();
         this.disks = new LearnerDisk[learners];
         this.lent = new LearnerDisk[learners];
         this.emptiedAt = new long[learners];
         this.services = new HostedLearner[learners];
         this.opened = new OpenedStore[learners];
         this.backups = new BackupOperator(around, random.fork("backups"), this::newDisk);
+    }
+
+    public Surroundings surroundings() {
+        return around;
+    }
+
+    private boolean hasDisk(int learner) {
+        return around.options().hasDisk(learner);
     }
 
     /** Carries the calls to the learners. */
@@ -108,7 +120,7 @@ public final class LearnerStores {
     }
 
     /** Returns the operator who gives up what no learner has. */
-    public ClusterListener skips() {
+    public SkipCheck skips() {
         return around.skipCheck();
     }
 
@@ -120,6 +132,11 @@ public final class LearnerStores {
     /** Takes backups of the running learners. */
     public BackupOperator backups() {
         return backups;
+    }
+
+    /** Returns the disk with a learner's own store, also while it runs on another; null if it has none. */
+    public @Nullable LearnerDisk ownDisk(int learner) {
+        return lent[learner] == null ? disks[learner] : lent[learner];
     }
 
     private LearnerDisk newDisk() {
@@ -142,23 +159,29 @@ public final class LearnerStores {
         int learner = host.id();
         OpenedStore store = open(host, fresh, configured);
         opened[learner] = store;
+        if (hasDisk(learner)) {
+            store.disk().findRemnants();
+            around.copiesCheck().acted(host, store.disk());
+            if (store.disk().hasRemnant()) {
+                around.faults().countHistory("starts with a remnant");
+            }
+        }
         LogFiles disk = store.disk().table();
         LearnerRecovery recovery = store.recovery();
         if (!Objects.equals(configured, continuation) || lent[learner] != null || checker.isLost(recovery.logId())) {
             checker.learnerStartedElsewhere(learner, disk.last());
             return recovery;
         }
-        checker.learnerStarted(learner, disk.last(), !memory);
-        if (recovery.damage() != null) {
-            checker.learnerDamaged(learner, recovery.damage().first());
-        }
+        checker.learnerStarted(learner, disk.last(), hasDisk(learner));
+        checker.learnerDamaged(learner, StoreDamage.holesOf(recovery.damage()));
+        checker.learnerGaveUp(learner, skips().skipThrough(learner));
         return recovery;
     }
 
     private OpenedStore open(Host host, StorageId fresh, @Nullable Continuation configured) {
         SeededRandom own = random.fork(host + " life " + host.starts());
         LearnerDisk disk = disks[host.id()];
-        if (!memory && disk != null) {
+        if (hasDisk(host.id()) && disk != null) {
             try {
                 disk.setFull(full.get(host.id()));
                 return OpenedStore.open(around, host, disk, fresh, configured, own);
@@ -174,10 +197,10 @@ public final class LearnerStores {
         return OpenedStore.open(around, host, empty, fresh, configured, own);
     }
 
-    /** A store may refuse the start if it has failed, is damaged, or begins after the part that a log takes over. */
+    /** A store may refuse the start if it has failed, or begins after the part that a log takes over. */
     private static boolean mayBeRefused(LearnerDisk disk, @Nullable Continuation configured) {
         LogFiles table = disk.table();
-        return disk.hasFailed() || disk.isDamaged() || configured != null && configured.ends(table.logId())
+        return disk.hasFailed() || configured != null && configured.ends(table.logId())
                 && configured.lastOf(table.logId()) < table.earliest();
     }
 
@@ -235,6 +258,7 @@ public final class LearnerStores {
         long instance = random.between(disk.table().first(), disk.table().last());
         flipped.accept(instance);
         disk.damage(instance);
+        around.copiesCheck().struck(disk);
         if (random.chance(DAMAGE_FOUND_AT_ONCE)) {
             service(learner).readFromDisk(instance);
         }
@@ -258,7 +282,7 @@ public final class LearnerStores {
     /** Lets the next commit of a running learner fail, unless its store is of another log; returns whether so. */
     public boolean fail(int learner) {
         LearnerDisk disk = disks[learner];
-        if (memory || disk == null || lent[learner] != null) {
+        if (!hasDisk(learner) || disk == null || lent[learner] != null) {
             return false;
         }
         disk.fail();
@@ -281,14 +305,27 @@ public final class LearnerStores {
         }
     }
 
-    public boolean areAllWell() {
-        return IntStream.range(0, disks.length).allMatch(this::isWell);
+    public boolean areAllWhole() {
+        return IntStream.range(0, disks.length).allMatch(this::isWhole);
     }
 
-    /** Whether a learner runs on its own store, and that has neither failed nor been damaged. */
+    /** Whether a learner runs on its own store, and that has not failed. */
     public boolean isWell(int learner) {
         LearnerDisk disk = disks[learner];
-        return lent[learner] == null && (disk == null || !disk.isDamaged() && !disk.hasFailed());
+        return lent[learner] == null && (disk == null || !disk.hasFailed());
+    }
+
+    /** Whether a learner's store is well, and has no damage now. */
+    public boolean isWhole(int learner) {
+        LearnerDisk disk = disks[learner];
+        return isWell(learner) && (disk == null || !disk.isDamaged());
+    }
+
+    /** Returns those holes of a learner that no member has. */
+    public InstanceRanges lostAt(int learner) {
+        LearnerDisk disk = disks[learner];
+        return disk == null ? InstanceRanges.NONE
+                : disk.table().holes().minus(disk.sound()).minus(around.copiesCheck().storedBeside(learner));
     }
 
     /**
@@ -347,8 +384,16 @@ public final class LearnerStores {
 
     /** Which member of a healed cluster lacks the newest snapshot of an object; null if none does. */
     public @Nullable String lackedSnapshot() {
-        return spread.obstacle(members().stream()
-                .filter(member -> member.log().stopped() == null && !member.learner().progress().needsPeer()).toList());
+        return spread.obstacle(runningDisks().filter(member -> !member.learner().progress().needsPeer()).toList());
+    }
+
+    /** Which member of a healed cluster lacks a kept instance that another has; null if none does. */
+    public @Nullable String lackedHistory() {
+        return new WholenessCheck(around).obstacle(runningDisks().toList());
+    }
+
+    private Stream<HostedLearner> runningDisks() {
+        return members().stream().filter(member -> hasDisk(member.learner().id()) && member.log().stopped() == null);
     }
 
     /** The running learners that belong to the cluster and its present log. */

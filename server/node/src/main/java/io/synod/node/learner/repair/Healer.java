@@ -60,6 +60,13 @@ final class Healer {
                 holdings.census().readable(), storing.snapshotInstances());
     }
 
+    /** As {@link #next}, for a copy. A copy never grows, so what lies between its end and the store is a hole in it. */
+    @Nullable HealingStep nextFromCopy(Holding copy) {
+        InstanceRanges gap = InstanceRanges.of(copy.last() + 1, holdings.own().first() - 1);
+        return next(gap.isEmpty() || copy.sound().isEmpty() ? copy
+                : Holding.onDisk(copy.first(), gap.last(), copy.holes().union(gap), copy.limits()));
+    }
+
     /** Carries out a step, and returns whether the store has changed. */
     boolean take(HealingStep step, String name, Source source) throws IOException, InterruptedException {
         LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
@@ -79,6 +86,20 @@ final class Healer {
             }
             return isStored;
         });
+    }
+
+    /** Returns whether the store has some instances. It reads them, since it may have damage that nobody has met. */
+    boolean isVerified(InstanceRanges wanted) throws IOException, InterruptedException {
+        return holds(wanted) && turn.take(() -> {
+            for (InstanceRanges open = wanted; !open.isEmpty() && holds(wanted);) {
+                open = open.above(store.check(open.first()).covered().last());
+            }
+            return holds(wanted);
+        });
+    }
+
+    private boolean holds(InstanceRanges wanted) {
+        return wanted.minus(holdings.own().sound()).isEmpty();
     }
 
     private void report(InstanceRanges taken, String source, boolean isEarlier) {
