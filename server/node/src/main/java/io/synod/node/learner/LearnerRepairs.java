@@ -3,20 +3,25 @@ package io.synod.node.learner;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.DamageCheck;
 import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.Inspection;
+import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.repair.Scrubber;
+import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.repair.StoreTurn;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.protocol.InstanceRanges;
 import io.synod.repair.RepairSchedule.Subject;
+import io.synod.retention.KeptBeginning;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -64,8 +69,14 @@ public final class LearnerRepairs {
         instances.openRemnants(settings.directory());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
-                turn, repairer, walk.scheduler());
+                walk.record(), turn, repairer, walk.scheduler());
         repairer.add(scrubber);
+    }
+
+    /** Lets reads ask what the cluster keeps. It is called once the learner can state its own holding. */
+    void informReaders(boolean reliesOnOtherDisks) {
+        walk.log().cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
+                () -> holdings.census().lost());
     }
 
     /** Takes each change of the store's holes, whoever has met them; null if none is left. */
@@ -81,6 +92,11 @@ public final class LearnerRepairs {
             Objects.requireNonNull(scrubber).onDamage();
             Stream.of(Subject.STORE, Subject.HOLDINGS, Subject.INSTANCES, Subject.SCRUB).forEach(repairer::hurry);
         }
+    }
+
+    Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
+        return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
+                Objects.requireNonNull(checkpoints.store()), turn, holdings, scrubber, fetcher, walk.scheduler());
     }
 
     /** Returns what this learner and the others hold. */

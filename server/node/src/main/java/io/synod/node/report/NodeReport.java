@@ -87,7 +87,8 @@ public final class NodeReport {
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
-                recent == null ? null : recent.summary(), learner == null ? null : learner.repairCalls().status());
+                recent == null ? null : recent.summary(), learner == null ? null : learner.repairCalls().status(),
+                learner == null ? null : learner.held().holding());
     }
 
     private NodeInfo nodeInfo() {

@@ -48,6 +48,11 @@ public final class ReadFence {
         }
     }
 
+    /** Returns whether the owner of a consumer reads. */
+    public boolean isOfConsumer() {
+        return epoch != 0;
+    }
+
     /** As {@link #admit}, for all that is delivered so far. */
     public void admitDelivered() {
         admit(log.last());

@@ -12,6 +12,7 @@ import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.node.Logged;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
@@ -129,7 +130,7 @@ class LearnerFlipsTests {
         new BitFlips(backup, flip -> {
             try {
                 assertThat(CopyCheck.read(flip.directory(), LogEngine.ROCKS))
-                        .isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, written.size()));
+                        .isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, written.size(), InstanceRanges.NONE));
             } catch (IOException e) {
                 assertThat(e).hasMessageContaining(String.valueOf(flip.file().getFileName()));
                 return;
@@ -141,21 +142,26 @@ class LearnerFlipsTests {
     }
 
     @Test
-    void aFlipInANoteOfDamageNeverMakesTheStoreSound() throws IOException {
+    void aFlipInANoteNeverLiftsADoubtOrDropsAHoleSilently() throws IOException {
         try (StoreDirectory store = StoreDirectory.open(killed, StoreRig.identity("test", 0), RocksLogTable::make)) {
             new StoreNotes(killed, store).update(new StoreDamage(3, 5, "a checksum differs"),
                     new SuspectLog(LearnerStopped.Reason.HASH_DIFFERS, "instance 7 differs"));
         }
         BitFlips doubts = new BitFlips(killed, flip -> {
-            try (StoreRig rig = StoreRig.open(flip.directory())) {
-                assertThat(rig.recovered.damage()).isNotNull();
+            try (Logged logged = new Logged(DurableLearnerStore.class.getName());
+                    StoreRig rig = StoreRig.open(flip.directory())) {
+                if (rig.recovered.damage() == null) {
+                    assertThat(logged.text()).contains(flip.file().toString(), "a new scrub");
+                }
                 assertThat(rig.recovered.suspectLog()).isNotNull();
             } catch (StoreUnusableException e) {
+                assertThat(flip.file()).hasFileName("doubted");
                 flip.requireNamedIn(e, REMEDY);
             }
         });
         doubts.inEach(Set.of(FileKind.DOUBT));
         doubts.at(killed.resolve("store/doubted"), 7);
+        doubts.at(killed.resolve("store/unreadable"), 7);
 
         try (StoreDirectory store = StoreDirectory.open(killed, StoreRig.identity("test", 0), RocksLogTable::make)) {
             store.markFailed(new IOException("EIO"));
