@@ -2,6 +2,7 @@ package io.synod.catchup;
 
 import io.synod.learner.exchange.CheckpointExchange.Offer;
 import io.synod.learner.setup.StoreDamage;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Deterministic;
 import java.util.List;
@@ -49,6 +50,17 @@ public record PeerOffers(long first, @Nullable StoreDamage damage, List<Offer> n
      */
     public List<Offer> checkpoints() {
         return newest.stream().filter(one -> one.instance() + 1 >= first || one.name().startsWith(ObjectLayout.SKIPS))
+                .toList();
+    }
+
+    /**
+     * Returns the {@link #checkpoints()} without the snapshots of objects before a hole that an operator has given up.
+     * A peer would wait for ever for the log after such a snapshot, and would hold up trims and erasures.
+     */
+    public List<Offer> checkpoints(long givenUpThrough) {
+        InstanceRanges givenUp = StoreDamage.holesOf(damage).intersection(InstanceRanges.of(1, givenUpThrough));
+        return checkpoints().stream().filter(
+                one -> !one.name().startsWith(ObjectLayout.SNAPSHOTS) || givenUp.above(one.instance()).isEmpty())
                 .toList();
     }
 }

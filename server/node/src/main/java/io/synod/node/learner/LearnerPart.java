@@ -206,6 +206,7 @@ public final class LearnerPart implements RolePart {
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, peers.seals(), peers.membership(),
                 () -> retentionToPassOn(host));
+        peerServer.giveUpHoles(givenUpThrough());
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());

@@ -71,6 +71,7 @@ public final class PeerServer {
     private final PeerSeals seals;
     private final PeerMembership membership;
     private final Supplier<RetentionLimits> retention;
+    private volatile long givenUpThrough;
     private final Semaphore transfers = new Semaphore(TRANSFERS_MAX);
 
     /** @param retention supplies the limits that a learner on an empty directory may take from this one */
@@ -82,6 +83,11 @@ public final class PeerServer {
         this.log = log;
         this.store = store;
         this.checkpoints = checkpoints;
+    }
+
+    /** Sets the instance up to which an operator has given this learner's holes up. */
+    public void giveUpHoles(long through) {
+        givenUpThrough = through;
     }
 
     /** Writes the decided batches from an instance on as {@link LogFrames}, up to the log's end or a size limit. */
@@ -193,7 +199,7 @@ public final class PeerServer {
         CheckpointStore stored = checkpoints.store();
         List<CheckpointDeletion> deletions = withTimes && stored != null ? stored.deletions() : List.of();
         list(Stream.concat(
-                offers().checkpoints().stream()
+                offers().checkpoints(givenUpThrough).stream()
                         .map(one -> line(one.instance(), one.name()) + (withTimes ? " " + one.timeMillis() : "")),
                 deletions.stream()
                         .map(one -> line(one.instance(), one.name()) + " " + one.timeMillis() + " " + DELETED + " "
