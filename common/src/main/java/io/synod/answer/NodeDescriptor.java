@@ -4,7 +4,6 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
-import io.synod.retention.Holding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,9 +25,7 @@ public record NodeDescriptor(
         @JsonDoc(value = "What the learner keeps of the log, and who has yet to read it; null for a node without"
                 + " a learner") @Nullable LogSummary log,
         @JsonDoc(value = "The learner's holes, its scrub and its healing; null for a node without a learner",
-                opaque = true) @Nullable HistoryStatus history,
-        @JsonDoc(value = "The instances that the learner holds, and by which limits; null without a learner",
-                opaque = true, optional = true) @Nullable Holding holding) {
+                opaque = true) @Nullable HistoryStatus history) {
 
     /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks (null in 0.1). */
     public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels) {}

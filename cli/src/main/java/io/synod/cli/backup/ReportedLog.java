@@ -32,7 +32,7 @@ sealed interface ReportedLog {
      * @param firstOnDisk the first instance of the learner's copy; 1 if it has made none
      */
     static ReportedLog of(NodeView view, JsonCalls learner, long firstOnDisk) {
-        Holding stated = view.descriptor().holding();
+        Holding stated = view.holding();
         LearnerView role = view.learner();
         if (stated == null) {
             return EstimatedHoldings.at(learner, firstOnDisk);

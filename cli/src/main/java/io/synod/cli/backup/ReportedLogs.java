@@ -70,7 +70,7 @@ final class ReportedLogs {
     @Nullable
     Holding statedAt(JsonCalls learner) {
         return roster.learners().stream().filter(one -> new JsonCalls(one, calls).name().equals(learner.name()))
-                .findFirst().map(one -> one.view().descriptor().holding()).orElse(null);
+                .findFirst().map(one -> one.view().holding()).orElse(null);
     }
 
     private static InstanceRanges holes(ReportedLog log) {

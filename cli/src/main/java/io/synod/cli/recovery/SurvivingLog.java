@@ -196,7 +196,7 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
 
     /** A learner of 0.5.0 or earlier states no holding, and at most its first instance. */
     private static Holding holding(ServiceState learner) {
-        Holding stated = learner.view().descriptor().holding();
+        Holding stated = learner.view().holding();
         LogSummary log = learner.view().descriptor().log();
         return stated != null ? stated : Holding.onDisk(log == null ? 1 : Math.max(1, log.firstInstance()),
                 learner.delivered(), InstanceRanges.NONE, Retention.ALL);
@@ -204,13 +204,13 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
 
     /** Returns the end of a learner's store; -1 if it is silent. What it reports for trims may end before a hole. */
     private static long stored(ServiceState learner) {
-        Holding stated = learner.view().descriptor().holding();
+        Holding stated = learner.view().holding();
         return stated == null || learner.durable() < 0 ? learner.durable() : stated.last();
     }
 
     /** Returns the remaining learners whose version can check a store on request. */
     List<ServiceName> checkable() {
-        return learners().stream().filter(learner -> learner.view().descriptor().holding() != null)
+        return learners().stream().filter(learner -> learner.view().holding() != null)
                 .map(ServiceState::name).toList();
     }
 

@@ -15,6 +15,8 @@ import io.synod.proposer.ProposerView;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.retention.Holding;
+import io.synod.retention.HoldingLines;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,6 +94,12 @@ public final class NodeView {
 
     public @Nullable LearnerView learner() {
         return learner;
+    }
+
+    /** Returns null without a learner, and for a learner of a version before 0.6.0. */
+    public @Nullable Holding holding() {
+        HistoryStatus history = descriptor.history();
+        return history == null ? null : HoldingLines.read(history.holding().iterator());
     }
 
     /** Returns null without a learner, and for a learner in memory or of a version before 0.6.0. */

@@ -12,6 +12,7 @@ import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.retention.Holding;
+import io.synod.retention.HoldingLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -56,9 +57,9 @@ class CutLearnerBackupTests {
                     {"limits": "%s", "learnerLimits": "%s", "inLog": true, "firstInstance": %d}"""
                     .formatted(policy, own.or(policy), served()));
             http.serve("/actuator/paxos", () -> 200, () -> """
-                    {"roles": {"learner": {"state": "CURRENT", "delivered": 100, "level": 5}}, "holding": %s,
+                    {"roles": {"learner": {"state": "CURRENT", "delivered": 100, "level": 5}}, "history": %s,
                      "log": {"firstInstance": %d, "firstTime": "%s", "usedBytes": %d, "retentionBytes": %d}}"""
-                    .formatted(statesHoldings ? new JsonMapper().valueToTree(holding()) : null, served(),
+                    .formatted(statesHoldings ? new JsonMapper().valueToTree(Map.of("holding", HoldingLines.of(holding()))) : null, served(),
                             Instant.now().minus(Duration.ofDays(10)), 1L << 30, own.or(policy).bytes()));
         }
 

@@ -15,6 +15,7 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.retention.Holding;
+import io.synod.retention.HoldingLines;
 import io.synod.retention.Retention;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,7 +148,7 @@ class SurvivingLogTests {
         Holding holding = Holding.onDisk(1, 90, InstanceRanges.parse(holes), Retention.ALL);
         return answering(NodeType.LEARNER, id, """
                 {"roles": {"learner": {"state": "CURRENT", "logId": "%s", "delivered": 90, "held": %d}},
-                 "holding": %s}""".formatted(LOG, holding.wholeThrough(), new JsonMapper().valueToTree(holding)));
+                 "history": {"holding": %s}}""".formatted(LOG, holding.wholeThrough(), new JsonMapper().valueToTree(HoldingLines.of(holding))));
     }
 
     @Test

@@ -78,6 +78,11 @@ public final class WatchedRole implements Role {
     }
 
     @Override
+    public boolean followsHearsay(LogId log, boolean areAcceptorsGone) {
+        return role.followsHearsay(log, areAcceptorsGone);
+    }
+
+    @Override
     public void onLogEnded(LogId ended, Effects effects) {
         role.onLogEnded(ended, effects);
     }

@@ -117,8 +117,8 @@ public final class StoreFaults {
     /** Throws {@link Breach} if a learner has had a hole although nobody has damaged it. Any thread may call it. */
     public void requireNoOtherDamage(ClusterState state) {
         for (ServiceState learner : state.services()) {
-            HistoryStatus history = learner.view().isNone() ? null : learner.view().descriptor().history();
-            String found = history == null || history.scrub() == null ? "" : history.scrub().found();
+            HistoryStatus.ScrubStatus scrub = learner.view().scrub();
+            String found = scrub == null ? "" : scrub.found();
             if (!found.isEmpty() && !damaged.contains(learner.name())) {
                 throw new Breach(learner.name() + " has had holes that no fault explains: " + found);
             }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public final class ErasableValues {
 
     /** The manual says that an erasure leaves these folders of a data directory alone. */
-    private static final Pattern NOT_ERASED = Pattern.compile("former-\\d+|set-aside-.*|damaged-checkpoints");
+    private static final Pattern NOT_ERASED = Pattern.compile("former-\\d+|set-aside-.*");
     static final int BUFFER_BYTES = 1 << 16;
 
     private final Map<String, String> idsByMarker = new ConcurrentHashMap<>();
