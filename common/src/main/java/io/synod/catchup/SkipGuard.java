@@ -105,7 +105,8 @@ public final class SkipGuard {
     String remedy(long next, long snapshot) {
         long first = keeper.firstStored();
         return "Bring back a learner that has the instance, or give a backup or a former directory to 'synod repair"
-                + " --from'. If no copy is left, a restart with paxos.learner.skip-through=" + snapshot + " gives up instances " + next + " to " + snapshot
+                + " --from'. If no copy is left, a restart with paxos.learner.skip-through=" + snapshot
+                + " gives up instances " + next + " to " + snapshot
                 + (first < next ? ", and deletes instances " + first + " to " + (next - 1) + " from this learner" : "");
     }
 }

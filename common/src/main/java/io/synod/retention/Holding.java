@@ -92,7 +92,7 @@ public record Holding(boolean hasDisk, long first, long last, Lack lack, Retenti
 
     /** Describes the holding in words that follow the learner's name. */
     public String inWords() {
-        return (last < first ? "holds nothing" : "holds instances " + first + " to " + last) 
+        return (last < first ? "holds nothing" : "holds instances " + first + " to " + last)
                 + (holes().isEmpty() ? "" : " except for " + holes().inWords())
                 + (!hasDisk ? " in memory" : isCutShortOf(policy) ? " by a lower limit of its own" : "");
     }
