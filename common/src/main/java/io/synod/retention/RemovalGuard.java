@@ -54,7 +54,10 @@ public record RemovalGuard(List<NodeId> staying, Map<NodeId, Holding> holdings, 
         }
         long first = left.holdings().stream().filter(stayer -> stayer.satisfies(leaver.limits()))
                 .mapToLong(Holding::first).max().orElse(1);
-        return leaver.sound().intersection(InstanceRanges.of(first, Math.max(trimmed, lastOf(left))))
+        // A learner that has gone back at its start may have later instances in a remnant (rule K11).
+        InstanceRanges ahead = InstanceRanges.of(leaver.last() + 1, leaver.horizon()).intersection(left.kept())
+                .minus(left.givenUp());
+        return leaver.sound().union(ahead).intersection(InstanceRanges.of(first, Math.max(trimmed, lastOf(left))))
                 .minus(left.sound());
     }
 

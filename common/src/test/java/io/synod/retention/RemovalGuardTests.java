@@ -4,6 +4,7 @@ import static io.synod.retention.Holdings.UNLIMITED;
 import static io.synod.retention.Holdings.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -49,6 +50,15 @@ class RemovalGuardTests {
         assertThat(mayLeave(Holdings.without("7,20"), Holdings.without("7"))).isTrue();
         assertThat(mayLeave(Holdings.without("7"), Holdings.without("7,20"))).isFalse();
         assertThat(mayLeave(null, Holdings.without("7"))).isFalse();
+    }
+
+    @Test
+    void aLearnerThatHasGoneBackMayStillHaveWhatOthersLack() {
+        Holding rewound = new Holding(true, 1, 5, new Holding.Lack(InstanceRanges.NONE, 100, 0), Retention.ALL,
+                ChosenLimits.NONE, Retention.ALL, ChosenLimits.NONE);
+
+        assertThat(mayLeave(rewound, Holdings.without("20"))).isFalse();
+        assertThat(mayLeave(rewound, from(1))).isTrue();
     }
 
     @Test
