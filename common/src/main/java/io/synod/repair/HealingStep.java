@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The next thing that a learner takes from one source to make its log whole (rule K9). Holes come before a missing
- * beginning, and later instances before earlier ones, so that the stored log is one range with known holes at all times.
+ * beginning, and later instances before earlier ones, so that the stored log is always one range with known holes.
  *
  * @param range the instances; a source may give only the last of them
  * @param isHole whether nobody gives these instances, which come right before the learner's first. The learner takes

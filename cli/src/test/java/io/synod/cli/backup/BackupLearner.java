@@ -79,8 +79,10 @@ final class BackupLearner implements AutoCloseable {
             return;
         }
         JsonNode request = JSON.readTree(exchange.getRequestBody().readAllBytes());
-        holes += unnoticed;
-        unnoticed = "";
+        synchronized (this) {
+            holes += unnoticed;
+            unnoticed = "";
+        }
         if (request.size() == 1 && !holes.isEmpty()) {
             send(exchange, 409, "{\"type\":\"" + ProblemType.DAMAGED.uri() + "\"}");
             return;

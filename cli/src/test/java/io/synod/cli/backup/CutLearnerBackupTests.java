@@ -59,7 +59,10 @@ class CutLearnerBackupTests {
             http.serve("/actuator/paxos", () -> 200, () -> """
                     {"roles": {"learner": {"state": "CURRENT", "delivered": 100, "level": 5}}, "history": %s,
                      "log": {"firstInstance": %d, "firstTime": "%s", "usedBytes": %d, "retentionBytes": %d}}"""
-                    .formatted(statesHoldings ? new JsonMapper().valueToTree(Map.of("holding", HoldingLines.of(holding()))) : null, served(),
+                    .formatted(
+                            statesHoldings ? new JsonMapper().valueToTree(Map.of("holding", HoldingLines.of(holding())))
+                                    : null,
+                            served(),
                             Instant.now().minus(Duration.ofDays(10)), 1L << 30, own.or(policy).bytes()));
         }
 

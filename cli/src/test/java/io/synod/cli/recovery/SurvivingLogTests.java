@@ -148,7 +148,8 @@ class SurvivingLogTests {
         Holding holding = Holding.onDisk(1, 90, InstanceRanges.parse(holes), Retention.ALL);
         return answering(NodeType.LEARNER, id, """
                 {"roles": {"learner": {"state": "CURRENT", "logId": "%s", "delivered": 90, "held": %d}},
-                 "history": {"holding": %s}}""".formatted(LOG, holding.wholeThrough(), new JsonMapper().valueToTree(HoldingLines.of(holding))));
+                 "history": {"holding": %s}}""".formatted(LOG, holding.wholeThrough(),
+                new JsonMapper().valueToTree(HoldingLines.of(holding))));
     }
 
     @Test

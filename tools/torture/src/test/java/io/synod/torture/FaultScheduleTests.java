@@ -64,7 +64,7 @@ class FaultScheduleTests {
         for (int seed = 0; seed < SEEDS; seed++) {
             List<Kind> kinds =
                     draw(ClusterShape.ROLES, seed, MILLIS).stream().map(Fault::kind).filter(Kind::isProcedure)
-                    .filter(kind -> kind != Kind.DAMAGE && kind != Kind.SHRINK).toList();
+                            .filter(kind -> kind != Kind.DAMAGE && kind != Kind.SHRINK).toList();
 
             assertThat(kinds.getFirst()).isEqualTo(Kind.BACKUP);
             for (int i = 1; i < kinds.size(); i++) {

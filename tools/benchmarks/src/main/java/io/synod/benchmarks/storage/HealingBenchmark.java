@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 
 /** {@code tools/benchmarks/run healing}. */
 @Command(name = "healing", description = {
-    "Flips one bit in the long log of a learner, and then deletes one file. Measures what healing fetches for each.",
-    "The disk needs room for the log twice."
+        "Flips one bit in the long log of a learner, and then deletes one file. Measures what healing fetches.",
+        "The disk needs room for the log twice."
 })
 public final class HealingBenchmark extends TestbedBenchmark {
 
@@ -53,7 +53,8 @@ public final class HealingBenchmark extends TestbedBenchmark {
         while (StoreFiles.bytesBelow(engine) < megabytes * 1_000_000L) {
             cluster.warm(new Point(500, 8_192), Span.seconds(Math.ceilDiv(megabytes, 2_000)));
         }
-        System.out.println("| damage | the store, MB | the file, MB | instances healed | MB fetched |\n|---|---|---|---|---|");
+        System.out.println(
+                "| damage | the store, MB | the file, MB | instances healed | MB fetched |\n|---|---|---|---|---|");
         for (boolean deletes : List.of(false, true)) {
             cluster.start("stop", "learner", 0).await(START_MAX);
             // A pass reaches the oldest file first. What is fetched does not depend on the file's place.

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 
 /** {@code tools/benchmarks/run scrub-cost}. */
 @Command(name = "scrub-cost", description = {
-    "Compares appends while all three replicas scrub with appends while their scrubs rest.",
-    "The replicas run in this process, because no command begins a pass at the usual rate."
+        "Compares appends while all three replicas scrub with appends while their scrubs rest.",
+        "The replicas run in this process, because no command begins a pass at the usual rate."
 })
 public final class ScrubCostBenchmark extends TestbedBenchmark {
 
@@ -68,12 +68,14 @@ public final class ScrubCostBenchmark extends TestbedBenchmark {
     private void start(Path directory) {
         for (int id = 0; id < 3; id++) {
             nodes.add(ServerNode.start(Map.of("paxos.cluster.replicas", REPLICAS, "paxos.role", "replica", "paxos.id",
-                    Integer.toString(id), "paxos.acceptor.data-directory", directory.resolve("acceptor-" + id).toString(),
+                    Integer.toString(id), "paxos.acceptor.data-directory",
+                    directory.resolve("acceptor-" + id).toString(),
                     "paxos.learner.data-directory", directory.resolve("learner-" + id).toString())));
             scrubbers.add(Objects.requireNonNull(nodes.getLast().learner().repairs().scrubber()));
         }
         nodes.add(ServerNode
-                .start(Map.of("paxos.cluster.replicas", REPLICAS, "paxos.role", "client", "paxos.transport.port", "0")));
+                .start(Map.of("paxos.cluster.replicas", REPLICAS, "paxos.role", "client", "paxos.transport.port",
+                        "0")));
     }
 
     /** Both kinds of turn follow a whole pass, so that they find the machine in the same state. */

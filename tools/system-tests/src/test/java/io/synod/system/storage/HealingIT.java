@@ -52,7 +52,8 @@ class HealingIT {
             Await.until("all replicas have healed", Duration.ofMinutes(2), () -> {
                 feed.write(20);
                 return REPLICAS.stream().map(replica -> cluster.paxos(replica).path("history"))
-                        .allMatch(one -> one.path("healedInstances").asLong() > 0 && one.path("holes").asString().isEmpty());
+                        .allMatch(one -> one.path("healedInstances").asLong() > 0
+                                && one.path("holes").asString().isEmpty());
             });
 
             feed.end().requireOk();

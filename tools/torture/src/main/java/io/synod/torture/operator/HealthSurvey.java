@@ -50,7 +50,8 @@ record HealthSurvey(ClusterState state) {
     boolean holdsAllTrimmed(ServiceState learner) {
         long trimmed = state.with(RoleType.ACCEPTOR).stream().mapToLong(ServiceState::trimmed).max().orElse(0);
         Holding held = state.report().history().holdingOf(learner.report().name());
-        return learner.report().isHealthy() && learner.durable() >= Math.max(1, trimmed) && held != null && held.sound().equals(InstanceRanges.of(1, held.last()));
+        return learner.report().isHealthy() && learner.durable() >= Math.max(1, trimmed) && held != null
+                && held.sound().equals(InstanceRanges.of(1, held.last()));
     }
 
     /** Returns the answer of a member; empty if the process is no member. */
