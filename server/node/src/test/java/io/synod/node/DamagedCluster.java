@@ -120,8 +120,12 @@ final class DamagedCluster implements AutoCloseable {
         Files.write(file, bytes);
     }
 
+    Scrubber scrubber(int id) {
+        return Objects.requireNonNull(learner(id).repairs().scrubber());
+    }
+
     void scrub(int id) {
-        Scrubber scrubber = Objects.requireNonNull(learner(id).repairs().scrubber());
+        Scrubber scrubber = scrubber(id);
         long awaited = scrubber.request();
         until(() -> scrubber.progress().passes() >= awaited);
     }

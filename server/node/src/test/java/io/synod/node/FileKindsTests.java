@@ -12,6 +12,7 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.StreamFilter;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -42,6 +43,8 @@ class FileKindsTests {
             checkpoints.delete("former", last);
             var _ = new StreamErasures(learner).erase("s", null, null, _ -> {});
             var _ = learner.backups().take("nightly");
+            var _ = Objects.requireNonNull(learner.repairs().scrubber()).request();
+            InProcessCluster.until(() -> Files.exists(directory.resolve("replica-0/learner/store/scrub")));
             found.addAll(kindsIn(directory));
 
             ServerNode node = cluster.node("replica-0");

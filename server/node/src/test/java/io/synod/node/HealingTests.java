@@ -72,6 +72,24 @@ class HealingTests {
     }
 
     @Test
+    void k10TheScrubsProgressOutlastsARestartAndADamagedNoteOnlyBeginsItAnew() throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            Path note = cluster.data(0).resolve("store/scrub");
+            cluster.scrub(0);
+            until(() -> Files.exists(note));
+            cluster.stop(0);
+            cluster.start(0);
+            assertThat(cluster.scrubber(0).progress().endedMillis()).isPositive();
+
+            cluster.stop(0);
+            Files.writeString(note, "x" + Files.readString(note));
+            cluster.start(0);
+            assertThat(cluster.scrubber(0).progress().endedMillis()).isZero();
+            cluster.scrub(0);
+        }
+    }
+
+    @Test
     void k11LearnersThatCannotReplayTheirLogsStartAndLoseNothing() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 2)) {
             List<String> log = stoppedAfter(cluster, 2, 0);
