@@ -90,6 +90,7 @@ final class ConsumerAdmin {
                 : failure != null && failure.stuck() ? failure.position() : null;
         if (position == null) {
             throw new CommandFailure(ExitStatus.REFUSED, "the consumer '" + consumer + "' is not stuck at a value"
+                    + (failure != null && failure.stuck() ? "; 'synod consumers set' moves it past a lost range" : "")
                     + (state.parked().isEmpty() ? "" : "; to give up a parked value, name its POSITION"));
         }
         requireDone(post("skip", about(consumer).put("position", position)));

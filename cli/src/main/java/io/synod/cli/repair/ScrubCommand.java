@@ -9,6 +9,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.retention.Census;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,7 @@ public final class ScrubCommand implements Callable<Integer> {
             progress.clear();
             running.removeIf(scrub -> hasEnded(scrub, cluster));
         }
+        requireNoneWaits(cluster.history().census());
         if (!cluster.history().unavailable().isEmpty()) {
             failures.addFirst(cluster.unavailable());
         }
@@ -78,6 +80,14 @@ public final class ScrubCommand implements Callable<Integer> {
         Stream.of(cluster.history().note(), cluster.history().problem()).filter(line -> !line.isEmpty())
                 .forEach(this::say);
         return ExitStatus.OK.code();
+    }
+
+    /** A learner that has gone back at its start has a sound store, and lacks the end of the log all the same. */
+    private void requireNoneWaits(Census census) {
+        census.holdings().stream().filter(held -> held.lack().behindThrough() > held.last())
+                .mapToLong(held -> held.last() + 1).filter(next -> !census.readable().contains(next)).max()
+                .ifPresent(next -> failures.add(new CommandFailure(ExitStatus.GONE, "a learner waits for instance "
+                        + next + ", which no answering learner has. 'synod repair --from' takes it from a backup")));
     }
 
     private static WatchedScrub begin(NodeResponse learner, JsonCalls calls) {

@@ -1,5 +1,6 @@
 package io.synod.cli.transfer;
 
+import io.synod.answer.Problem;
 import io.synod.cli.log.StreamClient;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.ClusterAccess;
@@ -91,8 +92,10 @@ public final class ExportCommand implements Callable<Integer> {
             Learners learners = access.learners();
             writeTo(target, out -> export(learners, begin, out, bar)).forEach(bar::line);
         } catch (Failure.LogGone e) {
-            throw new CommandFailure(ExitStatus.GONE, "the export would lack values: " + e.getMessage()
-                    + (EARLIEST.equals(from) ? "" : ". '--from earliest' exports what is retained"), e);
+            String advice = String.valueOf(e.getMessage()).contains(Problem.LOST)
+                    ? ". An export to '-' gives the values before that range, and '--from' those after it"
+                    : EARLIEST.equals(from) ? "" : ". '--from earliest' exports what is retained";
+            throw new CommandFailure(ExitStatus.GONE, "the export would lack values: " + e.getMessage() + advice, e);
         }
         return ExitStatus.OK.code();
     }
@@ -135,7 +138,14 @@ public final class ExportCommand implements Callable<Integer> {
         span.last = pages.read(LogId.UNKNOWN, "latest", span).next().instance() - 1;
         LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES),
                 (instance, written) -> bar.show("exporting", written, span.shareAt(instance)));
-        ReadResult end = begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
+        ReadResult end;
+        try {
+            end = begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
+        } catch (Failure.LogGone e) {
+            // Whoever goes on after a lost range relies on having all that lies before it.
+            lines.finish();
+            throw e;
+        }
         lines.finish();
         List<String> summary = new ArrayList<>();
         summary.add("exported " + ProgressBar.count(lines.written()) + "; '--from " + end.next()

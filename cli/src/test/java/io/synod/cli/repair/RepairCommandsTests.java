@@ -8,6 +8,7 @@ import io.synod.backup.BackupLayout;
 import io.synod.cli.SynodCommand;
 import io.synod.cli.remote.StubMember;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.retention.Census;
@@ -106,6 +107,23 @@ class RepairCommandsTests {
         assertThat(run("repair")).isEqualTo(ExitStatus.GONE.code());
         assertThat(said.toString()).contains("has filled instances 4 to 7", "No member has instance 90.");
         assertThat(steps).containsExactly("begin", BackupLayout.IDENTITY, "fill", "end");
+    }
+
+    @Test
+    void aScrubOfASoundStoreFailsWhileItsLearnerWaitsForWhatNobodyHas() throws IOException {
+        lacks("");
+        Holding waiting = new Holding(true, 1, 100, new Holding.Lack(InstanceRanges.NONE, 200, 0), Retention.ALL,
+                ChosenLimits.NONE, Retention.ALL, ChosenLimits.NONE);
+        HoldingLines.of(waiting).forEach(replica.at("/history").putArray("holding")::add);
+        replica.at("/history/scrub").put("found", "");
+        replica.serve("/actuator/scrub", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"pass\":1}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        assertThat(run("scrub")).as("%s", said).isEqualTo(ExitStatus.GONE.code());
+        assertThat(said.toString()).contains("waits for instance 101");
     }
 
     @Test

@@ -71,6 +71,9 @@ class ScrubAndRepairIT {
     private static String requireLost(ProcessCluster cluster) {
         Synod.Result scrub = cluster.synod().run("scrub");
         assertThat(scrub.exit()).as("%s", scrub).isEqualTo(GONE);
+        Synod.Result export = cluster.synod().run("export", "-");
+        assertThat(export.err()).contains("'--from' those after it");
+        assertThat(export.out().lines().filter(line -> line.endsWith("}")).count()).isEqualTo(20);
         Synod.Result status = cluster.synod().run("status", "--format", "json");
         assertThat(status.exit()).isOne();
         assertThat(status.out()).contains("History is lost.", "\"copies\":{\"count\":0,\"wanted\":2");
