@@ -174,7 +174,8 @@ public final class ErasureCheck {
                         : "a record" + of));
                 table.dead().forEach(one -> lacksIn(host, through, one, "a dead record" + of));
                 table.notes().forEach(note -> mirror.erasedBytes().written(host, "an erasure's note" + of, note));
-            } else if (file.toString().endsWith(CheckpointFiles.SUFFIX)) {
+            } else if (file.toString().endsWith(CheckpointFiles.SUFFIX)
+                    && LearnerDisk.read(() -> Files.size(file)) > 0) {
                 lacksIn(host, through, LearnerDisk.read(() -> CheckpointFiles.head(file)).state(), "a checkpoint" + of);
             }
             written(host, file);
