@@ -42,7 +42,7 @@ class HealingIT {
             REPLICAS.forEach(replica -> feed.writeUntilDelivered(cluster, replica, VALUES));
             // After a restart these instances are in a sorted file, and not in memory.
             synod.run("stop").requireOk();
-            cluster.startMissing();
+            synod.run("up").requireOk();
             for (int id = 0; id < REPLICAS.size(); id++) {
                 Path file = largestFile(synod, REPLICAS.get(id));
                 SortedFileDamage.flip(file, Files.size(file) * (id + 1) / 5);
