@@ -6,17 +6,26 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.answer.ValuePage;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.index.StreamIndex;
+import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.node.reading.ErasureReports;
+import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.StreamErasures;
+import io.synod.node.reading.StreamPages;
+import io.synod.node.reading.ValuePages;
 import io.synod.protocol.InstanceRanges;
+import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -194,6 +203,28 @@ class HealingTests {
                 cluster.stop(id);
                 assertThat(cluster.filesWith(id, eventOf("s1"))).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void k12StreamsAreUsableAgainOnceARangeThatWasNeverIndexedIsGivenUp() throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            var _ = stoppedAfter(cluster, 1, VALUES_OF_A_SNAPSHOT);
+            cluster.flip(0, "s1");
+            StoreFiles.deleteTree(cluster.data(0).resolve(StreamIndex.DIRECTORY));
+            cluster.start(0);
+            cluster.scrub(0);
+            long lost = cluster.holding(0).holes().last();
+            cluster.stop(0);
+            cluster.start(0, "learner.skip-through=" + lost);
+            LearnerPart learner = cluster.learner(0);
+            until(() -> !learner.log().cluster().givenUp().isEmpty());
+
+            assertThat(StreamPages.listing(learner, Map.of()).streams()).hasSize(2);
+            ValuePage page = new ValuePages(learner.log(), new LogWatch(learner.log()), learner.readIndexes()::await)
+                    .page(Map.of("stream", new String[] {"s2"}), ReaderBudget.ofService().open("test"));
+            assertThat(page.values()).hasSize(1);
+            assertThat(page.complete()).isFalse();
         }
     }
 

@@ -59,6 +59,7 @@ final class LearnerOutputs implements OutputSink {
     private final RetentionCalls retention;
 
     private long repairs;
+    private long reproposedFirst;
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
@@ -188,9 +189,16 @@ final class LearnerOutputs implements OutputSink {
                                     + "retried with one of those keys is delivered a second time",
                             forgotten.count(),
                             forgotten.keysMax());
-            case LearnerNotice.ReproposeAsked asked ->
-                    log.info("No quorum of acceptors shows instances {} to {}; proposers are asked to repropose them",
-                            asked.first(), asked.last());
+            case LearnerNotice.ReproposeAsked asked -> onReproposeAsked(asked);
+        }
+    }
+
+    /** The learner asks ten times a second for as long as it waits. */
+    private void onReproposeAsked(LearnerNotice.ReproposeAsked asked) {
+        if (asked.first() != reproposedFirst) {
+            reproposedFirst = asked.first();
+            log.info("No quorum of acceptors shows instances {} to {}; proposers are asked to repropose them",
+                    asked.first(), asked.last());
         }
     }
 

@@ -212,7 +212,7 @@ public final class LearnerPart implements RolePart {
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
         this.repairCalls = new RepairCalls(repairs, store, configuration, scheduler);
-        repairs.informReaders(configuration.reliesOnOtherDisks());
+        repairs.informReaders(configuration);
     }
 
     /**

@@ -74,9 +74,12 @@ public final class LearnerRepairs {
     }
 
     /** Lets reads ask what the cluster keeps. It is called once the learner can state its own holding. */
-    void informReaders(boolean reliesOnOtherDisks) {
-        walk.log().cluster().follow(() -> KeptBeginning.of(holdings.own(), holdings::remembered, reliesOnOtherDisks),
-                () -> holdings.census().lost());
+    void informReaders(LearnerServiceSettings settings) {
+        walk.log().cluster().follow(
+                () -> KeptBeginning.of(holdings.own(), holdings::remembered, settings.reliesOnOtherDisks()),
+                () -> holdings.census().lost(),
+                () -> settings.skipThrough().getAsLong() == 0 ? InstanceRanges.NONE
+                        : holdings.own().holes().intersection(holdings.census().givenUp()));
     }
 
     /** Takes each change of the store's holes, whoever has met them; null if none is left. */

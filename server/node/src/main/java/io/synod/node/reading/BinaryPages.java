@@ -93,7 +93,7 @@ public final class BinaryPages {
         try {
             LogPosition next = backwards
                     ? LogSearch.readBackwards(log, start.position(), limit, BYTES_MAX, start.selection(), values)
-                    : start.read(log, limit, BYTES_MAX, values);
+                    : start.readPage(log, limit, BYTES_MAX, values);
             fence.admitDelivered();
             ByteBuffer frame = Objects.requireNonNullElseGet(values.batch.take(),
                     () -> ByteBuffer.allocate(1 + Long.BYTES).putLong(1, log.logId().value()));

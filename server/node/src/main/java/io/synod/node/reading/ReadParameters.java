@@ -7,8 +7,10 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.ReadFence;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.log.SelectionSince;
+import io.synod.node.learner.log.WithoutGivenUp;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.StreamFilter;
@@ -227,6 +229,14 @@ public final class ReadParameters {
                 Selection selection) {
             return new Start(position, earliest, streams, selection,
                     !earliest || log.cluster().admitBeginning(streams, position.instance()), false);
+        }
+
+        /** Reads as {@link #read} does, for a page, which can still say that it is not complete after it was read. */
+        LogPosition readPage(DeliveredLog log, int valuesMax, long bytesMax, DeliveredLog.ValueConsumer consumer) {
+            InstanceRanges givenUp = earliest && streams != null ? log.cluster().givenUp() : InstanceRanges.NONE;
+            Start passing = givenUp.isEmpty() ? this : new Start(position, true, streams,
+                    new WithoutGivenUp(selection, givenUp, consumer::dropped), isComplete, isLocal);
+            return passing.read(log, valuesMax, bytesMax, consumer);
         }
 
         /**

@@ -198,7 +198,7 @@ public final class ValuePages {
             lastBeforeRead = log.last();
             int valuesMax = client == null ? limit : VALUES_A_SCAN;
             LogPosition next = from == null
-                    ? start.read(log, valuesMax, PAGE_BYTES_MAX, this)
+                    ? start.readPage(log, valuesMax, PAGE_BYTES_MAX, this)
                     : log.read(from, valuesMax, PAGE_BYTES_MAX, start.selection(), this);
             for (int reads = 1; values.isEmpty() && next.instance() <= log.last(); reads++) {
                 if (reads == READS_MAX) {

@@ -40,6 +40,7 @@ class PartialLogTests {
     private long kept = 1;
     private InstanceRanges holes = InstanceRanges.NONE;
     private InstanceRanges lost = InstanceRanges.NONE;
+    private InstanceRanges givenUp = InstanceRanges.NONE;
     private boolean growsAtARead;
 
     PartialLogTests() {
@@ -56,7 +57,7 @@ class PartialLogTests {
             return isHeld ? Deliveries.timed(Deliveries.of(instance, instance, "v"), 10 * instance) : null;
         });
         log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
-        log.cluster().follow(() -> kept, () -> lost);
+        log.cluster().follow(() -> kept, () -> lost, () -> givenUp);
     }
 
     private ValuePage page(String... pairs) throws InterruptedException {
@@ -130,6 +131,30 @@ class PartialLogTests {
         assertThat(LogSearch.millisFrom(log, 8)).isZero();
         StreamIndex index = new StreamIndex(log, null, mock(), Scheduler.SYSTEM);
         assertThat(index.distanceToEnd(LogPosition.atStartOf(1))).isNull();
+    }
+
+    @Test
+    void aReadBackwardsGivesTheValuesAfterAHoleBeforeItNamesTheHole() throws InterruptedException {
+        holes = InstanceRanges.of(8, 12);
+        ValuePage newest = page("order", "newest");
+
+        assertThat(newest.values()).hasSize(8);
+        assertThatThrownBy(() -> page("order", "newest", "from", newest.next())).hasMessageContaining("12");
+    }
+
+    @Test
+    void aRangeThatIsGivenUpIsPassedOnlyByAPageThatCanSaySo() throws InterruptedException {
+        holes = InstanceRanges.of(8, 12);
+        lost = holes;
+        assertThatThrownBy(() -> page("from", "earliest", "stream", "s")).hasMessageContaining("8");
+
+        givenUp = holes;
+        ValuePage history = page("from", "earliest", "stream", "s");
+
+        assertThat(history.complete()).isFalse();
+        assertThat(history.next()).isEqualTo("21:0");
+        assertThat(page("from", "earliest").next()).isEqualTo("8:0");
+        assertThatThrownBy(() -> page("from", "2", "stream", "s")).hasMessageContaining("8");
     }
 
     private Map<String, Object> damageAt(long instance) {

@@ -5,6 +5,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,11 +45,15 @@ final class IndexedNames {
     }
 
     /**
-     * @throws RecordDamagedException if an instance that may have any stream cannot be read
+     * @throws RecordDamagedException if an instance that may have any stream cannot be read, and is not given up
      * @throws IOException if the table cannot be read, or contradicts the log
      */
     StreamList list(NameRange range, int limit) throws IOException {
         long damaged = table.lastDamagedUpTo(lastInstance);
+        InstanceRanges givenUp = log.cluster().givenUp();
+        while (givenUp.contains(damaged)) {
+            damaged = table.lastDamagedUpTo(givenUp.around(damaged).first() - 1);
+        }
         if (retained(damaged) != null) {
             throw new IOException("instance " + damaged + " could not be read when it was indexed");
         }

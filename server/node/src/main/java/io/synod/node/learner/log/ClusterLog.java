@@ -20,6 +20,7 @@ public final class ClusterLog {
     private final DeliveredLog log;
     private volatile LongSupplier beginning = () -> Long.MAX_VALUE;
     private volatile Supplier<InstanceRanges> lost = () -> InstanceRanges.NONE;
+    private volatile Supplier<InstanceRanges> givenUp = () -> InstanceRanges.NONE;
 
     ClusterLog(DeliveredLog log) {
         this.log = log;
@@ -30,10 +31,17 @@ public final class ClusterLog {
      *
      * @param kept gives the result of {@link KeptBeginning#of}
      * @param lostEverywhere gives the kept instances that no learner has
+     * @param accepted gives those of them that an operator has given up; every read of a stream calls it
      */
-    public void follow(LongSupplier kept, Supplier<InstanceRanges> lostEverywhere) {
+    public void follow(LongSupplier kept, Supplier<InstanceRanges> lostEverywhere, Supplier<InstanceRanges> accepted) {
         beginning = kept;
         lost = lostEverywhere;
+        givenUp = accepted;
+    }
+
+    /** Returns the kept instances that no learner has, and whose loss an operator has accepted. */
+    public InstanceRanges givenUp() {
+        return givenUp.get();
     }
 
     /** Returns the first instance that the cluster keeps, or {@link KeptBeginning#UNKNOWN}. */

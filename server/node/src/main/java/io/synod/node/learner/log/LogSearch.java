@@ -25,7 +25,7 @@ public final class LogSearch {
      * Reads the values before a position, the newest first, within the same bounds as {@link DeliveredLog#read}.
      *
      * @return the position before which the next read continues; the log's first position if there is nothing more
-     * @throws RecordDamagedException if an instance cannot be read
+     * @throws RecordDamagedException if damage comes before any value; the next read reports damage further back
      */
     public static LogPosition readBackwards(DeliveredLog log, LogPosition before, int valuesMax, long bytesMax,
             Selection selection, DeliveredLog.ValueConsumer consumer) {
@@ -36,7 +36,15 @@ public final class LogSearch {
         for (int left = DeliveredLog.INSTANCES_A_READ; left > 0
                 && lookedAt < DeliveredLog.BYTES_A_READ; left--, instance--) {
             instance = selection.lastUpTo(instance);
-            Delivered delivered = retained(log, instance);
+            Delivered delivered;
+            try {
+                delivered = retained(log, instance);
+            } catch (RecordDamagedException e) {
+                if (valuesLeft == valuesMax) {
+                    throw e;
+                }
+                break;
+            }
             if (delivered == null) {
                 // The log may have got earlier instances since, which this read has not seen.
                 return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
