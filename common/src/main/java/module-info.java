@@ -17,7 +17,6 @@ open module synod.common {
     exports io.synod.acceptor.view to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.answer to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.backup to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.catchup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.checkpoint to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.client to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.client.output to synod.client, synod.embedded, synod.node, synod.storage;
@@ -29,11 +28,9 @@ open module synod.common {
     exports io.synod.cluster.property to synod.client, synod.embedded, synod.node,
             synod.spring.boot.starter, synod.storage;
     exports io.synod.connection to synod.client, synod.embedded, synod.node;
-    exports io.synod.erasure to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.decision to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.learner.exchange to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.output to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.relay to synod.client, synod.embedded, synod.node;
     exports io.synod.learner.session to synod.client, synod.embedded, synod.node, synod.storage;
@@ -46,7 +43,6 @@ open module synod.common {
     exports io.synod.proposer.pipeline to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.proposer.queue to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.proposer.setup to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.ownership to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.codec to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.entry to synod.client, synod.embedded, synod.node, synod.storage;
@@ -54,7 +50,6 @@ open module synod.common {
     exports io.synod.protocol.message to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.seal to synod.client, synod.embedded, synod.node, synod.storage, synod.testing;
     exports io.synod.protocol.stream to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.repair to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.retention to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.role to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.runtime to synod.client, synod.embedded, synod.node, synod.storage;

@@ -31,6 +31,12 @@ open module synod.node {
     exports io.synod.node.learner.storage to synod.embedded;
     exports io.synod.node.newlog to synod.embedded;
     exports io.synod.node.part to synod.embedded;
+    exports io.synod.node.policy.catchup to synod.embedded;
+    exports io.synod.node.policy.erasure to synod.embedded;
+    exports io.synod.node.policy.exchange to synod.embedded;
+    exports io.synod.node.policy.ownership to synod.embedded;
+    exports io.synod.node.policy.repair to synod.embedded;
+    exports io.synod.node.policy.retention to synod.embedded;
     exports io.synod.node.problem to synod.embedded;
     exports io.synod.node.proposer to synod.embedded;
     exports io.synod.node.reading to synod.embedded;

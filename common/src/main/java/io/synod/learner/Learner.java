@@ -269,7 +269,7 @@ public final class Learner implements Role {
 
     /**
      * Records that the service has the checkpoints of the other learners of a membership
-     * ({@link io.synod.learner.exchange.CheckpointExchange}). A service that keeps checkpoints calls this with 0 before
+     * ({@code CheckpointExchange}). A service that keeps checkpoints calls this with 0 before
      * the learner starts. Without any call, the learner never waits for checkpoints.
      */
     public void checkpointsSettled(int membership) {

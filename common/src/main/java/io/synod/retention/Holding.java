@@ -69,7 +69,7 @@ public record Holding(boolean hasDisk, long first, long last, Lack lack, Retenti
     }
 
     /** Returns the instance after which acceptors supply the learner, so that it lacks nothing there for long. */
-    long horizon() {
+    public long horizon() {
         return Math.max(last, lack.behindThrough);
     }
 

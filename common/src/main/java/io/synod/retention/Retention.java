@@ -58,7 +58,7 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
      * @param bytes the bytes handed over up to the last instance, plus the bytes that are kept beside the log
      * @return the mark's instance, which is the first mark's instance if nothing is dropped
      */
-    long cut(NavigableMap<Long, Mark> marks, long last, long bytes, long nowMillis) {
+    public long cut(NavigableMap<Long, Mark> marks, long last, long bytes, long nowMillis) {
         long fitting = marks.lastKey();
         for (Map.Entry<Long, Mark> entry : marks.descendingMap().entrySet()) {
             if (last - entry.getKey() <= instancesMax && bytes - entry.getValue().bytes() <= bytesMax) {

@@ -1,6 +1,6 @@
 /**
- * Decides which instances, snapshots and checkpoints a learner keeps, and how replicated objects survive when their
- * values are dropped. The servers and the simulation store the bytes.
+ * What both a node and the command line know about retention: its limits, what each learner holds, how many copies the
+ * log has, and which checkpoints are kept.
  */
 @NullMarked
 package io.synod.retention;

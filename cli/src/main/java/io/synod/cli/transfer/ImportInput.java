@@ -1,7 +1,7 @@
 package io.synod.cli.transfer;
 
 import io.synod.cli.log.ControlCharacters;
-import io.synod.cluster.http.LineReader;
+import io.synod.cli.shared.LineReader;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamLimits;

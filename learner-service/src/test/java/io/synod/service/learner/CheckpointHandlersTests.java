@@ -13,7 +13,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
-import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
 import io.synod.node.access.Caller;
 import io.synod.node.access.TokenWatch;
@@ -26,6 +25,7 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;

@@ -15,7 +15,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import io.synod.erasure.Erasures;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.api.ReadApi;
 import io.synod.node.api.ValueReads;
@@ -26,6 +25,7 @@ import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.protocol.Bytes;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
+import io.synod.node.part.UdpBindException;
 import io.synod.node.status.Condition;
 import io.synod.node.status.NodeViews;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.storage.CommitReports;
-import io.synod.udp.UdpBindException;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

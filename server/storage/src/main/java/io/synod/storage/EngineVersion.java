@@ -1,6 +1,5 @@
 package io.synod.storage;
 
-import io.synod.runtime.storage.StoreUnusableException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.synod.storage;
 
 import io.synod.backup.BackupLayout;
-import io.synod.runtime.storage.StoreUnusableException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,6 @@ package io.synod.storage;
 
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
-import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.runtime.thread.PeriodicTask;
 import io.synod.runtime.thread.Threads;
 import java.io.IOException;

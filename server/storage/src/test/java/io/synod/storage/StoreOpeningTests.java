@@ -3,7 +3,6 @@ package io.synod.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.runtime.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

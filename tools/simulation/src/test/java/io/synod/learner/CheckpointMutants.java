@@ -1,9 +1,9 @@
 package io.synod.learner;
 
-import io.synod.learner.exchange.CheckpointExchange;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.learner.setup.LearnerSettings;
+import io.synod.node.policy.exchange.CheckpointExchange;
 import io.synod.simulation.node.Roles;
 import java.util.List;
 import java.util.random.RandomGenerator;

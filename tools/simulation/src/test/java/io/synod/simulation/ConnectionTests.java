@@ -2,7 +2,7 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.connection.RemoteLane;
+import io.synod.internal.remote.RemoteLane;
 import io.synod.learner.relay.Relay;
 import io.synod.learner.relay.SessionReport;
 import io.synod.simulation.node.Roles;

@@ -3,8 +3,8 @@ package io.synod.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.acceptor.AcceptorMutants;
-import io.synod.erasure.ErasureMutants;
 import io.synod.learner.LearnerMutants;
+import io.synod.node.policy.erasure.ErasureMutants;
 import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.world.ErasureCounters;

@@ -1,7 +1,7 @@
 package io.synod.simulation;
 
 import io.synod.learner.CheckpointMutants;
-import io.synod.retention.RetentionMutants;
+import io.synod.node.policy.retention.RetentionMutants;
 import io.synod.simulation.learner.RetentionCheck;
 import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;

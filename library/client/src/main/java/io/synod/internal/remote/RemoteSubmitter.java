@@ -3,7 +3,6 @@ package io.synod.internal.remote;
 import io.synod.connection.Channel;
 import io.synod.connection.ChannelEndedException;
 import io.synod.connection.Multiplexer;
-import io.synod.connection.RemoteLane;
 import io.synod.connection.SessionMessages;
 import io.synod.internal.append.Submitter;
 import io.synod.learner.relay.SessionReport;

@@ -4,11 +4,11 @@ import io.synod.answer.ConsumerOwnership;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.ConsumerCalls;
+import io.synod.node.policy.ownership.OperatorCalls;
+import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.StreamChecks;
-import io.synod.ownership.OperatorCalls;
-import io.synod.ownership.OwnerCalls;
 import io.synod.protocol.LogPosition;
 
 /** Makes the calls about a consumer at a learner in this process. A refusal is a {@link ProblemException}. */

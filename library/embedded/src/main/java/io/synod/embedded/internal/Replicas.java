@@ -15,7 +15,7 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.Placement;
 import io.synod.protocol.membership.Membership;
-import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.storage.StoreUnusableException;
 import io.synod.udp.address.IpLiterals;
 import io.synod.udp.address.NameResolver;
 import java.io.UncheckedIOException;

@@ -27,10 +27,10 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.OutputSink;
 import io.synod.runtime.loop.EventLoop;
-import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CommitTimes;
 import io.synod.storage.DiskWatch;
+import io.synod.storage.StoreUnusableException;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,7 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.erasure.ErasurePass;
-import io.synod.erasure.Erasures;
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -17,6 +15,8 @@ import io.synod.node.learner.log.UnfinishedErasures;
 import io.synod.node.learner.repair.ErasureWalk;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.erasure.ErasurePass;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;

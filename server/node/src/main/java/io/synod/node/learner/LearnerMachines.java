@@ -1,14 +1,14 @@
 package io.synod.node.learner;
 
-import io.synod.erasure.Erasures;
-import io.synod.learner.exchange.CheckpointExchange;
 import io.synod.learner.state.LogRetention;
+import io.synod.node.policy.erasure.Erasures;
+import io.synod.node.policy.exchange.CheckpointExchange;
+import io.synod.node.policy.repair.Scrub;
+import io.synod.node.policy.retention.LearnerRetention;
+import io.synod.node.policy.retention.ObjectKeeping;
+import io.synod.node.policy.retention.RetentionNote;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
-import io.synod.repair.Scrub;
-import io.synod.retention.LearnerRetention;
-import io.synod.retention.ObjectKeeping;
-import io.synod.retention.RetentionNote;
 import java.util.Map;
 
 /** Makes the state machines around a learner. The simulation's mutants make broken ones. */

@@ -1,7 +1,7 @@
 package io.synod.node.learner;
 
-import io.synod.catchup.SkipGuard;
 import io.synod.node.learner.storage.KeptRetention;
+import io.synod.node.policy.catchup.SkipGuard;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import java.util.function.LongSupplier;

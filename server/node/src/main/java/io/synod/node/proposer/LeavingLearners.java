@@ -1,10 +1,10 @@
 package io.synod.node.proposer;
 
 import io.synod.logging.Logger;
+import io.synod.node.policy.retention.RemovalGuard;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Membership;
 import io.synod.retention.Holding;
-import io.synod.retention.RemovalGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -23,7 +23,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.role.Effects;
-import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.storage.StoreUnusableException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

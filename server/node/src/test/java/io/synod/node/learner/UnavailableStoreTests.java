@@ -9,8 +9,6 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.synod.answer.ProblemType;
-import io.synod.erasure.ErasureRecord;
-import io.synod.erasure.Erasures;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
@@ -20,6 +18,8 @@ import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.erasure.ErasureRecord;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.runtime.thread.Scheduler;
 import java.nio.file.Path;

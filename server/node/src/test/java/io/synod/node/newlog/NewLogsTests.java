@@ -12,7 +12,7 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.loop.EventLoop;
-import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.storage.StoreUnusableException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.synod.boot.udp;
 
+import io.synod.node.part.UdpBindException;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.udp.DatagramBatch;
-import io.synod.udp.UdpBindException;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpSettings;
 import java.io.IOException;

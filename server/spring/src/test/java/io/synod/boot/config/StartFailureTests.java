@@ -40,7 +40,7 @@ class StartFailureTests {
             try (var endpoint = new io.synod.udp.UdpEndpoint(node.udp())) {
                 endpoint.open();
             } catch (IOException e) {
-                throw new io.synod.udp.UdpBindException(node.udp().bind(), e);
+                throw new io.synod.node.part.UdpBindException(node.udp().bind(), e);
             }
             return "bound";
         }

@@ -3,8 +3,8 @@ package io.synod.boot.udp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.node.part.UdpBindException;
 import io.synod.udp.DatagramBatch;
-import io.synod.udp.UdpBindException;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpSettings;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.synod.benchmarks.parts;
 
 import io.synod.benchmarks.load.JsonEvents;
-import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogState;
@@ -12,6 +11,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreReports;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;

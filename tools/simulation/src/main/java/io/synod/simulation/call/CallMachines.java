@@ -1,7 +1,7 @@
 package io.synod.simulation.call;
 
-import io.synod.connection.RemoteLane;
 import io.synod.internal.read.ConsumerMachine;
+import io.synod.internal.remote.RemoteLane;
 import io.synod.learner.relay.SessionReport;
 import io.synod.protocol.LogId;
 import io.synod.submission.ClientLane;

@@ -3,7 +3,7 @@ package io.synod.simulation.call;
 import io.synod.client.ValueKey;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.EnvelopesNeeded;
-import io.synod.connection.RemoteLane;
+import io.synod.internal.remote.RemoteLane;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;

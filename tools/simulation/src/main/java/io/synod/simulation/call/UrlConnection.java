@@ -1,6 +1,6 @@
 package io.synod.simulation.call;
 
-import io.synod.connection.RemoteLane;
+import io.synod.internal.remote.RemoteLane;
 import io.synod.learner.relay.SessionReport;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;

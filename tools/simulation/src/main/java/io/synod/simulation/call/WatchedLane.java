@@ -5,7 +5,7 @@ import io.synod.client.output.Admission;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.EnvelopesNeeded;
 import io.synod.client.output.RefusalReason;
-import io.synod.connection.RemoteLane;
+import io.synod.internal.remote.RemoteLane;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;

@@ -1,10 +1,10 @@
 package io.synod.simulation.learner;
 
+import io.synod.node.policy.retention.RemovalGuard;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Membership;
 import io.synod.retention.Holding;
-import io.synod.retention.RemovalGuard;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.world.Host;
 import java.util.LinkedHashMap;

@@ -2,11 +2,11 @@ package io.synod.simulation.learner;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.output.Delivered;
+import io.synod.node.policy.retention.LearnerRetention;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
-import io.synod.retention.LearnerRetention;
 import io.synod.retention.Retention;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.failure.Checks;

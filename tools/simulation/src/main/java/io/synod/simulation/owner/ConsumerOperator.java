@@ -1,8 +1,8 @@
 package io.synod.simulation.owner;
 
 import io.synod.learner.session.ConsumerState;
-import io.synod.ownership.ConsumerCall;
-import io.synod.ownership.OperatorCalls;
+import io.synod.node.policy.ownership.ConsumerCall;
+import io.synod.node.policy.ownership.OperatorCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;

@@ -13,7 +13,7 @@ public interface AcceptorStore extends StorageEngine, AutoCloseable {
     /**
      * Opens the store and returns the durable state. It is called once, before the first commit.
      *
-     * @throws io.synod.runtime.storage.StoreUnusableException if the acceptor must not or cannot start on this store
+     * @throws io.synod.storage.StoreUnusableException if the acceptor must not or cannot start on this store
      */
     AcceptorRecovery recover();
 

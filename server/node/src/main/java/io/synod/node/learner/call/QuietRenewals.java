@@ -1,8 +1,8 @@
 package io.synod.node.learner.call;
 
 import io.synod.learner.session.ConsumerState;
-import io.synod.ownership.AssuredLeases;
-import io.synod.ownership.LeaseReceipt;
+import io.synod.node.policy.ownership.AssuredLeases;
+import io.synod.node.policy.ownership.LeaseReceipt;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.thread.Scheduler;
 import java.util.ArrayList;

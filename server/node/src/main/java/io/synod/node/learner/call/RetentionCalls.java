@@ -7,8 +7,8 @@ import io.synod.learner.state.LogRetention;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.storage.KeptRetention;
+import io.synod.node.policy.retention.LogExtent;
 import io.synod.node.problem.ProblemException;
-import io.synod.retention.LogExtent;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
 import java.net.HttpURLConnection;
@@ -38,7 +38,7 @@ public final class RetentionCalls {
     /**
      * @param retention null for a learner in memory
      * @param isUpgraded says whether the newest membership has protocol level 5
-     * @param isAdded see {@link io.synod.retention.LearnerRetention#onCaughtUp}
+     * @param isAdded see {@link io.synod.node.policy.retention.LearnerRetention#onCaughtUp}
      */
     public RetentionCalls(@Nullable KeptRetention retention, Loop loop, DeliveredLog log, Scheduler scheduler,
             BooleanSupplier isUpgraded, BooleanSupplier isAdded, BooleanSupplier hasPeers) {

@@ -2,11 +2,11 @@ package io.synod.node.learner.log;
 
 import io.synod.answer.ProblemType;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.policy.retention.KeptBeginning;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamFilter;
-import io.synod.retention.KeptBeginning;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

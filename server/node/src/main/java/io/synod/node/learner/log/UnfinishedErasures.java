@@ -1,7 +1,7 @@
 package io.synod.node.learner.log;
 
-import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;

@@ -1,15 +1,15 @@
 package io.synod.node.learner.peer;
 
-import io.synod.catchup.CatchUp;
-import io.synod.catchup.CatchUpEffect;
-import io.synod.catchup.PartVerdict;
-import io.synod.catchup.SkipGuard;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.learner.view.CatchUpProgress;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
+import io.synod.node.policy.catchup.CatchUp;
+import io.synod.node.policy.catchup.CatchUpEffect;
+import io.synod.node.policy.catchup.PartVerdict;
+import io.synod.node.policy.catchup.SkipGuard;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.loop.Loop;

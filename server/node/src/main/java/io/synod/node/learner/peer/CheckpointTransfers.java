@@ -1,13 +1,13 @@
 package io.synod.node.learner.peer;
 
 import io.synod.checkpoint.Checkpoint;
-import io.synod.learner.exchange.CheckpointExchange.Offer;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.policy.exchange.CheckpointExchange.Offer;
+import io.synod.node.policy.retention.ObjectBase;
+import io.synod.node.policy.retention.ObjectTails;
 import io.synod.protocol.LogId;
-import io.synod.retention.ObjectBase;
-import io.synod.retention.ObjectTails;
 import java.io.IOException;
 import java.util.List;
 

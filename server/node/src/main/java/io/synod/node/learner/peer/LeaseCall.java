@@ -1,7 +1,7 @@
 package io.synod.node.learner.peer;
 
+import io.synod.node.policy.ownership.LeaseReceipt;
 import io.synod.node.problem.ProblemException;
-import io.synod.ownership.LeaseReceipt;
 import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
 import java.io.BufferedOutputStream;

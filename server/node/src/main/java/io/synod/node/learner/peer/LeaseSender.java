@@ -1,7 +1,7 @@
 package io.synod.node.learner.peer;
 
 import io.synod.logging.Logger;
-import io.synod.ownership.LeaseReceipt;
+import io.synod.node.policy.ownership.LeaseReceipt;
 import io.synod.runtime.thread.ScheduledThread;
 import java.io.IOException;
 import java.net.URI;

@@ -1,11 +1,8 @@
 package io.synod.node.learner.peer;
 
 import io.synod.answer.ProblemType;
-import io.synod.catchup.PeerOffers;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.RetentionLimits;
-import io.synod.erasure.ErasureSpan;
-import io.synod.learner.exchange.CheckpointExchange.Offer;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
@@ -20,6 +17,9 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.ErasureLines;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.catchup.PeerOffers;
+import io.synod.node.policy.erasure.ErasureSpan;
+import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;

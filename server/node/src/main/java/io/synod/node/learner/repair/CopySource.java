@@ -1,14 +1,14 @@
 package io.synod.node.learner.repair;
 
-import io.synod.erasure.ErasureSpan;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.view.CatchUpProgress;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.storage.StoreCopy;
+import io.synod.node.policy.erasure.ErasureSpan;
+import io.synod.node.policy.repair.HealingStep;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
-import io.synod.repair.HealingStep;
 import io.synod.retention.Holding;
 import java.io.IOException;
 import java.nio.file.Path;

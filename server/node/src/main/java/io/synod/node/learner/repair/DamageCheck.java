@@ -2,8 +2,8 @@ package io.synod.node.learner.repair;
 
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
-import io.synod.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.util.List;
 

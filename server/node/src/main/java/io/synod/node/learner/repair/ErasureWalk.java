@@ -1,7 +1,5 @@
 package io.synod.node.learner.repair;
 
-import io.synod.erasure.ErasurePass;
-import io.synod.erasure.Erasures;
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.index.StreamCopies;
@@ -12,6 +10,8 @@ import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.policy.erasure.ErasurePass;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Census;

@@ -1,9 +1,6 @@
 package io.synod.node.learner.repair;
 
 import io.synod.checkpoint.Checkpoint;
-import io.synod.learner.exchange.CheckpointExchange;
-import io.synod.learner.exchange.CheckpointHoldings;
-import io.synod.learner.exchange.ExchangeEffect;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
@@ -11,6 +8,9 @@ import io.synod.node.learner.peer.CheckpointTransfers;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerSource;
+import io.synod.node.policy.exchange.CheckpointExchange;
+import io.synod.node.policy.exchange.CheckpointHoldings;
+import io.synod.node.policy.exchange.ExchangeEffect;
 import io.synod.protocol.LogId;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;

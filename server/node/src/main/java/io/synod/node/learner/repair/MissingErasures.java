@@ -1,7 +1,5 @@
 package io.synod.node.learner.repair;
 
-import io.synod.erasure.ErasureRecord.Gap;
-import io.synod.erasure.ErasureSpan;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
@@ -11,9 +9,11 @@ import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.erasure.ErasureRecord.Gap;
+import io.synod.node.policy.erasure.ErasureSpan;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
-import io.synod.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.FailureMessage;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
-import io.synod.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,5 @@
 package io.synod.node.learner.repair;
 
-import io.synod.erasure.ErasureRecord;
 import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
@@ -8,10 +7,11 @@ import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.node.learner.storage.StoreCopy;
+import io.synod.node.policy.erasure.ErasureRecord;
+import io.synod.node.policy.repair.HealingStep;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.LogEntry;
-import io.synod.repair.HealingStep;
-import io.synod.repair.RepairSchedule.Subject;
 import io.synod.retention.Holding;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;

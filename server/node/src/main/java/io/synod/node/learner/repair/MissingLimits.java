@@ -4,7 +4,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.storage.KeptRetention;
-import io.synod.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,7 @@ public final class MissingLimits implements Need {
 
     /**
      * @param isInLog says whether the newest membership has level 5, at which the log tells the limits
-     * @param isAdded see {@link io.synod.retention.LearnerRetention#onCaughtUp}
+     * @param isAdded see {@link io.synod.node.policy.retention.LearnerRetention#onCaughtUp}
      */
     public MissingLimits(KeptRetention retention, DeliveredLog log, PeerCalls calls, BooleanSupplier isInLog,
             BooleanSupplier isAdded) {

@@ -5,7 +5,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.StreamOrigins;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
-import io.synod.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.synod.node.learner.repair;
 
 import io.synod.node.learner.peer.PeerAddresses;
-import io.synod.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

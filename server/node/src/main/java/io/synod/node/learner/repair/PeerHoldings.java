@@ -5,7 +5,7 @@ import io.synod.node.learner.peer.HeldLog;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerSource;
-import io.synod.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
 import java.io.IOException;

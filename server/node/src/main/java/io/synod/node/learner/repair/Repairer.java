@@ -2,9 +2,9 @@ package io.synod.node.learner.repair;
 
 import io.synod.logging.Logger;
 import io.synod.node.learner.peer.PeerAddresses;
-import io.synod.repair.RepairSchedule;
-import io.synod.repair.RepairSchedule.Attempt;
-import io.synod.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.RepairSchedule;
+import io.synod.node.policy.repair.RepairSchedule.Attempt;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.synod.node.learner.storage;
 
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.retention.RetainedLog;
-import io.synod.retention.RetainedLog.Drop;
+import io.synod.node.policy.retention.RetainedLog;
+import io.synod.node.policy.retention.RetainedLog.Drop;
 import io.synod.retention.Retention;
 import io.synod.retention.Retention.Mark;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
-import io.synod.erasure.ErasureRecord;
-import io.synod.erasure.ErasureSpan;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.policy.erasure.ErasureRecord;
+import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;

@@ -1,8 +1,8 @@
 package io.synod.node.learner.storage;
 
-import io.synod.erasure.ErasureRecord;
-import io.synod.erasure.ErasureSpan;
-import io.synod.erasure.SpanPage;
+import io.synod.node.policy.erasure.ErasureRecord;
+import io.synod.node.policy.erasure.ErasureSpan;
+import io.synod.node.policy.erasure.SpanPage;
 import io.synod.storage.CheckedLineReader;
 import io.synod.storage.CheckedLines;
 import java.io.IOException;

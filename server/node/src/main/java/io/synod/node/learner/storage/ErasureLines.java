@@ -1,6 +1,6 @@
 package io.synod.node.learner.storage;
 
-import io.synod.erasure.ErasureSpan;
+import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;

@@ -1,9 +1,9 @@
 package io.synod.node.learner.storage;
 
-import io.synod.erasure.ErasureRecord;
-import io.synod.erasure.ErasureSpan;
-import io.synod.erasure.SpanPage;
 import io.synod.logging.Logger;
+import io.synod.node.policy.erasure.ErasureRecord;
+import io.synod.node.policy.erasure.ErasureSpan;
+import io.synod.node.policy.erasure.SpanPage;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;

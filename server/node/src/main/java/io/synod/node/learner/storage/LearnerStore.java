@@ -24,7 +24,7 @@ public interface LearnerStore extends AutoCloseable {
     /**
      * Opens the store and returns the durable state. It is called once, before any other method.
      *
-     * @throws io.synod.runtime.storage.StoreUnusableException if the learner must not or cannot start on this store
+     * @throws io.synod.storage.StoreUnusableException if the learner must not or cannot start on this store
      */
     LearnerRecovery recover();
 

@@ -1,10 +1,10 @@
 package io.synod.node.learner.storage;
 
-import io.synod.erasure.ErasureRecord;
 import io.synod.logging.Logger;
+import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.protocol.membership.Continuation;
-import io.synod.runtime.storage.StoreUnusableException;
 import io.synod.storage.StoreDirectory;
+import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

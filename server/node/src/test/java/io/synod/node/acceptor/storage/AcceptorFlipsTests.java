@@ -11,7 +11,7 @@ import io.synod.node.FileKind;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
-import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

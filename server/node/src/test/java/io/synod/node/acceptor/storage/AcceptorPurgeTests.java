@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.message.AcceptedEntry;
-import io.synod.runtime.storage.StoreUnusableException;
+import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.checkpoint.Checkpoint;
-import io.synod.erasure.ErasurePass;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.state.BufferedValues;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Selection;
+import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;

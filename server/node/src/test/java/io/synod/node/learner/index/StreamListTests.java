@@ -7,7 +7,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 import static org.mockito.Mockito.withSettings;
 
-import io.synod.erasure.Erasures;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
@@ -16,6 +15,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.StreamPages;
 import io.synod.protocol.Bytes;

@@ -3,13 +3,13 @@ package io.synod.node.learner.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cluster.http.ServiceCalls;
-import io.synod.learner.exchange.CheckpointExchange;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
 import io.synod.node.learner.peer.PeerSeals;
+import io.synod.node.policy.exchange.CheckpointExchange;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;

@@ -3,8 +3,8 @@ package io.synod.node.learner.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.synod.erasure.ErasureRecord.Gap;
-import io.synod.erasure.ErasureSpan;
+import io.synod.node.policy.erasure.ErasureRecord.Gap;
+import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;

@@ -1,5 +1,0 @@
-/** Decides what a learner submits and answers when a consumer is claimed, renewed, released, reset or unblocked. */
-@NullMarked
-package io.synod.ownership;
-
-import org.jspecify.annotations.NullMarked;

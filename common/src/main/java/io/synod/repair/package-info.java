@@ -1,5 +1,0 @@
-/** Decides when a learner checks its store, and what it takes from whom to make that store whole. */
-@NullMarked
-package io.synod.repair;
-
-import org.jspecify.annotations.NullMarked;

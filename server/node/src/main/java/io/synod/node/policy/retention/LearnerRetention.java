@@ -1,0 +1,294 @@
+package io.synod.node.policy.retention;
+
+import io.synod.learner.state.LogRetention;
+import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.ChosenLimits.Kind;
+import io.synod.protocol.ClusterRetention;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.retention.Holding;
+import io.synod.retention.Retention;
+import io.synod.role.Deterministic;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how much of the log one learner keeps, and which change of the cluster's policy it asks for (rules K2 to K5).
+ * Only an operator's order lowers a limit that the learner runs with. Everything else raises limits: the learner's
+ * configuration, the policy, and below protocol level 5 the other learners. The learner in turn raises the policy to
+ * its own limits, so that new members get them. Not thread-safe.
+ */
+@Deterministic
+public final class LearnerRetention {
+
+    /**
+     * What a learner's configuration says.
+     *
+     * @param configured the limits that it names
+     * @param defaults the limits that apply where nobody has chosen one
+     * @param localBytesMax how many bytes this learner holds at most, whatever the cluster keeps
+     */
+    public record Settings(ChosenLimits configured, Retention defaults, long localBytesMax) {}
+
+    private static final long BEHIND = -1;
+
+    private final Settings settings;
+    private final RetentionRules rules;
+
+    private LogRetention log;
+    private ChosenLimits kept;
+    private boolean isSettled;
+
+    /** The limits that are new in the configuration, until the policy has them. They may raise an ordered limit. */
+    private ChosenLimits raising = ChosenLimits.NONE;
+
+    /** The last instance that was decided when this learner started, once the learner has delivered it. */
+    private long present = BEHIND;
+
+    private boolean isCarried;
+    private boolean isDiskFull;
+    private boolean isAdded;
+    private boolean hasValues;
+    private boolean hasPeers;
+    private boolean hasInherited;
+
+    /** @param log what the learner's store says */
+    public LearnerRetention(Settings settings, RetentionNote note, LogRetention log) {
+        this(settings, note, log, new RetentionRules());
+    }
+
+    LearnerRetention(Settings settings, RetentionNote note, LogRetention log, RetentionRules rules) {
+        this.settings = settings;
+        this.rules = rules;
+        this.log = log;
+        this.isSettled = note.isSettled();
+        ChosenLimits configured = settings.configured();
+        ChosenLimits noted = note.kept();
+        kept = ChosenLimits.of(kind -> configured.has(kind)
+                && rules.takesConfigured(configured.get(kind), valueOf(noted, kind)) ? configured.get(kind)
+                        : noted.get(kind));
+        ChosenLimits before = note.configured();
+        isCarried = note.isCarried();
+        if (isCarried) {
+            raising = kept;
+        } else if (before != null) {
+            raising = ChosenLimits
+                    .of(kind -> configured.get(kind) == before.get(kind) ? ChosenLimits.OPEN : configured.get(kind));
+        }
+        follow();
+    }
+
+    /**
+     * Returns the note for a store whose version recorded no limits. If the store has streams, or more than the
+     * defaults allow, then nothing says that anybody wanted the defaults, and the other limits are lifted (rule K3).
+     */
+    public static RetentionNote noteOfUnknown(Settings settings, LogExtent stored, boolean hasStreams) {
+        Retention usual = Retention.of(settings.configured().or(settings.defaults().toLimits()));
+        return new RetentionNote(settings.configured()
+                .or((hasStreams || stored.hasOutgrown(usual) ? Retention.ALL : settings.defaults()).toLimits()), null,
+                true);
+    }
+
+    /** Takes what the log says after the learner's last instance. */
+    public void onLog(LogRetention now) {
+        log = now;
+        follow();
+    }
+
+    /**
+     * Records that the learner has delivered all that was decided when it started.
+     *
+     * @param instance the last instance that was decided then
+     * @param added whether the log's members have changed, or the log has taken over a former log
+     * @param values whether the log has delivered any value
+     * @param peers whether the cluster has other learners
+     */
+    public void onCaughtUp(long instance, boolean added, boolean values, boolean peers) {
+        hasPeers = peers;
+        present = instance;
+        isAdded = added;
+        hasValues = values;
+        follow();
+    }
+
+    /**
+     * Takes the limits of another learner, below protocol level 5.
+     *
+     * @param added as in {@link #onCaughtUp}. The learners that found a cluster keep their configured limits
+     */
+    public void inherit(ChosenLimits theirs, boolean added) {
+        if (!isSettled && !theirs.equals(ChosenLimits.NONE)) {
+            hasInherited = true;
+            ChosenLimits own = kept;
+            kept = ChosenLimits.of(kind -> (added || !settings.configured().has(kind))
+                    && theirs.get(kind) > valueOf(own, kind) ? theirs.get(kind) : own.get(kind));
+        }
+    }
+
+    /** Records whether the learner delivers nothing because its disk is nearly full. */
+    public void onDisk(boolean isNearlyFull) {
+        isDiskFull = isNearlyFull;
+    }
+
+    /** Records that all other learners have answered, below protocol level 5. */
+    public void settle() {
+        isSettled |= !log.isInLog();
+    }
+
+    private void follow() {
+        if (!log.isInLog()) {
+            raising = present == BEHIND ? raising : ChosenLimits.NONE;
+            isCarried &= present == BEHIND;
+            return;
+        }
+        if (!isSettled && present != BEHIND) {
+            isSettled = true;
+            if (!isFounder()) {
+                ChosenLimits own = kept;
+                kept = ChosenLimits.of(kind -> own.has(kind) && own.get(kind) > valueOf(policy(), kind) ? own.get(kind)
+                        : policy().get(kind));
+            }
+        }
+        if (isSettled && log.revision() > 0) {
+            kept = ChosenLimits.of(this::followed);
+        }
+        if (present != BEHIND) {
+            ChosenLimits ordered = log.policy().ordered();
+            ChosenLimits open = raising;
+            raising = ChosenLimits.of(kind -> ordered.has(kind) && open.get(kind) > ordered.get(kind) ? open.get(kind)
+                    : ChosenLimits.OPEN);
+            isCarried &= !raising.equals(ChosenLimits.NONE);
+        }
+    }
+
+    /** A learner on an empty directory may be one that has lost its disk, while the others have kept all streams. */
+    private boolean isFounder() {
+        if (log.revision() == 0) {
+            return !isAdded && !(hasPeers && present > 0 && log.streams() == LogRetention.Streams.SPARED);
+        }
+        return !isAdded && (log.revision() > present || !hasValues);
+    }
+
+    /** A learner that has always been configured with less than the others goes on so, as in earlier releases. */
+    private long followed(Kind kind) {
+        return log.policy().ordered().has(kind) || !isOwn(kind) && valueOf(policy(), kind) >= valueOf(kept, kind)
+                ? policy().get(kind)
+                : kept.get(kind);
+    }
+
+    private boolean isOwn(Kind kind) {
+        return kept.has(kind) && kept.get(kind) == settings.configured().get(kind);
+    }
+
+    private ChosenLimits policy() {
+        return log.policy().limits();
+    }
+
+    private long valueOf(ChosenLimits limits, Kind kind) {
+        if (limits.has(kind)) {
+            return limits.get(kind);
+        }
+        return rules.defaultsApply(log.streams()) ? settings.defaults().toLimits().get(kind) : Long.MAX_VALUE;
+    }
+
+    /** Returns the change that the learner asks for; null if the policy has all that this learner keeps. */
+    public LogEntry.@Nullable RetentionChange wanted() {
+        if (!log.isInLog() || present == BEHIND) {
+            return null;
+        }
+        ClusterRetention next =
+                new ClusterRetention(ChosenLimits.of(this::claimed), raising.or(log.policy().ordered()));
+        return next.equals(log.policy()) ? null : new LogEntry.RetentionChange(log.revision(), next);
+    }
+
+    private long claimed(Kind kind) {
+        ChosenLimits stated = log.policy().configured();
+        if (log.revision() == 0) {
+            // The notes of earlier releases have the defaults as numbers, and nobody has chosen those.
+            boolean isDefault = log.streams() == LogRetention.Streams.NOT_SPARED
+                    && valueOf(kept, kind) == valueOf(ChosenLimits.NONE, kind);
+            return isDefault ? ChosenLimits.OPEN : kept.get(kind);
+        }
+        return !log.policy().ordered().has(kind) && valueOf(kept, kind) > valueOf(stated, kind) ? kept.get(kind)
+                : stated.get(kind);
+    }
+
+    /** Returns the change by which an operator sets some limits. It includes what the learner asks for by itself. */
+    public LogEntry.RetentionChange order(ChosenLimits limits) {
+        LogEntry.RetentionChange own = wanted();
+        return new LogEntry.RetentionChange(log.revision(), (own == null ? log.policy() : own.policy()).order(limits));
+    }
+
+    /** Returns the limits of the cluster's policy, with the defaults that apply. */
+    public Retention ofCluster() {
+        return Retention.of(ChosenLimits.of(kind -> valueOf(policy(), kind)));
+    }
+
+    /** Returns whether the learner has delivered all that was decided when it started. */
+    public boolean hasCaughtUp() {
+        return present != BEHIND;
+    }
+
+    /** Returns the limits that the learner runs with, without the bound of its own disk. */
+    public Retention kept() {
+        return Retention.of(ChosenLimits.of(kind -> Math.max(valueOf(kept, kind), raising.get(kind))));
+    }
+
+    /** Returns the limits that the learner runs with. */
+    public Retention limits() {
+        return withinDisk(kept());
+    }
+
+    /**
+     * Returns the limits by which the store may cut now. A learner that is behind may be replaying a policy that has
+     * been raised since, and a new member may not have heard the other learners yet (rule K5). On a full disk the
+     * learner would never catch up, so it then applies the limit of bytes that it has run with.
+     */
+    public Retention cutLimits() {
+        if (present == BEHIND) {
+            return withinDisk(isDiskFull && isSettled ? new Retention(Long.MAX_VALUE, kept().bytesMax(), Long.MAX_VALUE)
+                    : Retention.ALL);
+        }
+        return isSettled || hasInherited || !isAdded ? limits()
+                : withinDisk(Retention.of(kept.or(Retention.ALL.toLimits())));
+    }
+
+    /**
+     * Returns the limits that the learner will run with once it is as far as another learner. The policy may have been
+     * raised or lowered in the instances between them.
+     */
+    public Retention limitsAt(Holding ahead) {
+        return withinDisk(Retention.of(ChosenLimits.of(kind -> {
+            if (ahead.ordered().has(kind)) {
+                return Math.max(ahead.ordered().get(kind), raising.get(kind));
+            }
+            return isSettled && isOwn(kind) ? kept.get(kind) : Math.max(ahead.policy().get(kind), kept.get(kind));
+        })));
+    }
+
+    /** Returns limits as they would apply at this learner. */
+    public Retention withinDisk(Retention limits) {
+        return new Retention(limits.instancesMax(), Math.min(limits.bytesMax(), settings.localBytesMax()),
+                limits.ageMillisMax());
+    }
+
+    /** Returns the configured limits that do not apply. */
+    public ChosenLimits overruled() {
+        ChosenLimits applied = kept().toLimits();
+        ChosenLimits configured = settings.configured();
+        return ChosenLimits
+                .of(kind -> configured.get(kind) == applied.get(kind) ? ChosenLimits.OPEN : configured.get(kind));
+    }
+
+    /** Returns what to store. A limit that has yet to raise the policy counts as new at the next start too. */
+    public RetentionNote note() {
+        if (isCarried) {
+            return new RetentionNote(ChosenLimits.of(kind -> Math.max(kept.get(kind), raising.get(kind))), null,
+                    isSettled, true);
+        }
+        ChosenLimits done =
+                ChosenLimits.of(kind -> raising.has(kind) ? ChosenLimits.OPEN : settings.configured().get(kind));
+        // Version 0.4.0 takes a note that lacks a limit for one that is not settled.
+        boolean inFull = isSettled && log.streams() == LogRetention.Streams.NOT_SPARED;
+        return new RetentionNote(inFull ? kept.or(settings.defaults().toLimits()) : kept, isSettled ? done : null,
+                isSettled);
+    }
+}
