@@ -17,7 +17,7 @@ import { Stream } from './stream.js';
 import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
 import { Tokens, type TokenSupplier } from './tokens.js';
 import type { Transport } from './transport.js';
-import type { Queues } from './turns.js';
+import type { Queues } from './update-queue.js';
 import { type ExitGuard, Work } from './work.js';
 
 declare global {

@@ -13,7 +13,7 @@ import { Position } from './position.js';
 import { HistoryReader } from './raw-history.js';
 import { readLast } from './read-last.js';
 import { conflictPauseMillis, pause } from './signals.js';
-import { type Queues, Turn } from './turns.js';
+import { Permit, type Queues } from './update-queue.js';
 
 /** What streams held when they were read, oldest first. As `ifUnchanged`, it requires that they still hold that. */
 export interface History<T> {
@@ -117,16 +117,16 @@ export class Stream<T> {
     const { from, signal } = options;
     const reader = new HistoryReader(this.cluster, this.names, from, signal);
     const firstDeadline = this.cluster.deadline();
-    const turn = new Turn(this.queues, requireWholeNames(this.names, 'update'));
+    const permit = new Permit(this.queues, requireWholeNames(this.names, 'update'));
     try {
-      await turn.wait(this.cluster.timeout, [signal, this.cluster.closed]);
+      await permit.wait(this.cluster.timeout, [signal, this.cluster.closed]);
       // Reading a long history does not use up the time for conflicts.
       const leftMillis = firstDeadline - loopTime();
       // The condition would notice a value that a lagging learner lacks, but no erasure. So the read needs a quorum.
       let known = await reader.read(from, firstDeadline);
       const deadline = loopTime() + leftMillis;
       for (let conflicts = 0; ; conflicts++) {
-        const outcome = await this.#attempt(known, (history) => turn.decide(() => decide(history)), options);
+        const outcome = await this.#attempt(known, (history) => permit.decide(() => decide(history)), options);
         if (outcome instanceof Position) return outcome;
         if (outcome.failure === undefined) return undefined;
         const { error } = outcome.failure;
@@ -139,7 +139,7 @@ export class Stream<T> {
         known = await reader.refresh(known);
       }
     } finally {
-      turn.leave();
+      permit.leave();
     }
   }
 

@@ -19,7 +19,7 @@ from ._errors import InvalidRequestError, SynodError
 from ._history import Entry, History, StreamPage, decode, decode_history
 from ._position import Position
 from ._reader import Reader, Start, check_start
-from ._turns import Queues
+from ._update_queue import Queues
 from ._writer import Writer
 
 T = TypeVar("T")

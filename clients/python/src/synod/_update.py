@@ -13,7 +13,7 @@ from ._history import History, Page, decode_history, joined
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._session import Session, checked
-from ._turns import Turn
+from ._update_queue import Permit
 
 T = TypeVar("T")
 
@@ -42,7 +42,7 @@ class Updating(Generic[T]):
         self._decide = decide
         self._start = start
         self._reader = Reader(session.cluster, streams)
-        self._turn = Turn(session.queues, streams, session.bridge.loop)
+        self._permit = Permit(session.queues, streams, session.bridge.loop)
         self._deadline = monotonic() + session.cluster.timeout
 
     async def run(self) -> Position | None:
@@ -50,7 +50,7 @@ class Updating(Generic[T]):
             await self._session.bridge.run(self._begin())
             return await self._attempts()
         finally:
-            self._turn.leave()
+            self._permit.leave()
 
     async def _attempts(self) -> Position | None:
         pause = 0.0
@@ -75,15 +75,15 @@ class Updating(Generic[T]):
     async def _decision(self) -> Append[T] | None:
         # The values are decoded anew, because an earlier call of the function may have changed them.
         history = decode_history(self._session.codec, self._streams, self._known)
-        with self._turn.deciding():
+        with self._permit.deciding():
             decided = checked(await self._session.bridge.resolve(self._decide(history)))
         return None if decided is None else _guarded(decided, history)
 
     async def _begin(self) -> None:
         """Runs on the event loop."""
         timeout, began = self._session.cluster.timeout, monotonic()
-        await self._turn.wait(timeout)
-        # A turn takes at most a quarter of the timeout. Any more time has passed while the event loop was blocked.
+        await self._permit.wait(timeout)
+        # The wait takes at most a quarter of the timeout. Any more time has passed while the event loop was blocked.
         self._known = await self._reader.read(self._start, timeout - min(monotonic() - began, timeout / 4))
 
     async def _refresh(self) -> None:

@@ -424,8 +424,8 @@ public class Acceptor implements Role {
         registrations.send(now, proposer, effects);
     }
 
-    private boolean hasLinks() {
-        return memberships != null && memberships.newest().level() >= Levels.LINKS;
+    private boolean hasLevel(int level) {
+        return memberships != null && memberships.newest().level() >= level;
     }
 
     private boolean hasRoom(Accept accept) {
@@ -467,8 +467,7 @@ public class Acceptor implements Role {
 
     private void sendClockReading(long nowNanos, Effects effects) {
         long millis = wallClock.applyAsLong(nowNanos);
-        if (millis > 0 && millis <= ClockReading.MILLIS_MAX && memberships != null
-                && memberships.newest().level() >= Levels.LINKS) {
+        if (millis > 0 && millis <= ClockReading.MILLIS_MAX && hasLevel(Levels.TIMESTAMPS)) {
             effects.send(peers.proposers(), new ClockReading(millis));
         }
     }
@@ -532,13 +531,13 @@ public class Acceptor implements Role {
             return;
         }
         counters.repeats++;
-        // Ignore a request for envelopes (batches without their values) below the protocol level Levels.LINKS, because
-        // lower levels have no envelopes. Send whole batches instead.
-        ResendRequest served = hasLinks() ? request
+        // Ignore a request for envelopes (batches without their values) below the protocol level Levels.ENVELOPES,
+        // because lower levels have no envelopes. Send whole batches instead.
+        ResendRequest served = hasLevel(Levels.ENVELOPES) ? request
                 : new ResendRequest(request.first(), request.last(), request.values());
         // On a slow line, a long answer would hold up the accepts that the learner's replica gets over the same link.
-        int bytesMax = Math.min(Math.max(settings.replyBytesMax(), hasLinks() ? ResendRequest.LINK_ANSWER_BYTES : 0),
-                links.to(from.node()).backlogBytes());
+        int linkBytes = hasLevel(Levels.LINKS) ? ResendRequest.LINK_ANSWER_BYTES : 0;
+        int bytesMax = Math.min(Math.max(settings.replyBytesMax(), linkBytes), links.to(from.node()).backlogBytes());
         accepted.resend(from.node(), served, settings.resendInstancesMax(), bytesMax, effects);
     }
 
@@ -560,7 +559,7 @@ public class Acceptor implements Role {
             counters.foreign++;
             confirm(from.node(), false, effects);
         } else if (!registrations.register(from, request.logId(), request.values(),
-                request.envelopes() && hasLinks(), nowNanos + settings.leaseNanos())) {
+                request.envelopes() && hasLevel(Levels.ENVELOPES), nowNanos + settings.leaseNanos())) {
             counters.unregistered++;
         } else if (isVoting) {
             if (isConfigured && request.logId().isKnown()) {

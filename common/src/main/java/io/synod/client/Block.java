@@ -16,7 +16,7 @@ final class Block implements ProposerChoice.Sent {
     /** The value of {@link #timedFromNanos} if the block's decision says nothing about the round trip. */
     static final long NOT_TIMED = Long.MIN_VALUE;
 
-    final int lane;
+    final int producer;
     final long firstSerial;
     final long firstNumber;
     final int count;
@@ -62,8 +62,8 @@ final class Block implements ProposerChoice.Sent {
     @Nullable
     RefusalReason refusal;
 
-    Block(int lane, long firstSerial, long firstNumber, int count, @Nullable ValueKey key, Bytes entries) {
-        this.lane = lane;
+    Block(int producer, long firstSerial, long firstNumber, int count, @Nullable ValueKey key, Bytes entries) {
+        this.producer = producer;
         this.firstSerial = firstSerial;
         this.firstNumber = firstNumber;
         this.count = count;

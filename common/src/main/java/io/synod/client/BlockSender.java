@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** Sends the blocks of a lane while its session is open, and resends them after a refusal, a loss or a timeout. */
+/** Sends the blocks of a producer while its session is open, and resends them after a refusal, a loss or a timeout. */
 final class BlockSender {
 
     /**
@@ -160,8 +160,8 @@ final class BlockSender {
     }
 
     /**
-     * Resends the refused blocks, and then sends waiting values. Two windows limit the values in flight: this lane's
-     * {@link SendWindow}, and the session's window, which was fixed when the session opened.
+     * Resends the refused blocks, and then sends waiting values. Two windows limit the values in flight: this
+     * producer's {@link SendWindow}, and the session's window, which was fixed when the session opened.
      */
     void send(SessionId session, int sessionWindow, int blockBytesMax, long nowNanos, Effects effects) {
         if (!window.isOpen(nowNanos)) {

@@ -56,9 +56,9 @@ import org.jspecify.annotations.Nullable;
  * has a learner of its own, from which it learns what is delivered. The client's behavior is specified in
  * {@code docs/protocol/sessions.md}, "Sessions" and "Clients".
  *
- * <p>A client has one or more <i>lanes</i>. Each lane has one session at a time, and its values are delivered in the
- * order in which they were submitted. There is no order between lanes. A value is identified by its lane and its
- * <i>serial</i>. The serials of a lane count from 1 without a gap, across sessions.
+ * <p>A client has one or more <i>producers</i>. Each producer has one session at a time, and its values are delivered
+ * in the order in which they were submitted. There is no order between producers. A value is identified by its producer
+ * and its <i>serial</i>. The serials of a producer count from 1 without a gap, across sessions.
  *
  * <p>A client <i>leaves</i> when {@link ClientSettings#idleNanos} have passed without a new value. The client closes
  * its sessions, and its learner deregisters, so that acceptors stop sending it the votes for other clients' values. The
@@ -76,8 +76,8 @@ public final class Client implements Role {
     private final ClientCounters counters = new ClientCounters();
     private final SubmitAttempts attempts;
     private final Locator locator;
-    private final List<Lane> lanes;
-    private final TreeMap<SessionId, Lane> bySession = new TreeMap<>();
+    private final List<DatagramProducer> producers;
+    private final TreeMap<SessionId, DatagramProducer> bySession = new TreeMap<>();
     private final ClientCatchUp catchUp = new ClientCatchUp(LEARNER_RESTART_NANOS);
     private final Effects learnerEffects = new Effects();
 
@@ -92,8 +92,8 @@ public final class Client implements Role {
     private boolean away;
     private boolean follows;
     /**
-     * Whether the lanes should open sessions. The flag is cleared when an idle client closes its sessions, and the next
-     * submitted value sets it again. A read does not set it, because reads need no session.
+     * Whether the producers should open sessions. The flag is cleared when an idle client closes its sessions, and the
+     * next submitted value sets it again. A read does not set it, because reads need no session.
      */
     private boolean submits = true;
     private long usedNanos;
@@ -119,11 +119,12 @@ public final class Client implements Role {
         this.resendTimeout = new ResendTimeout(settings.resendNanosMin(), settings.resendNanosMax());
         this.locator = new Locator(settings.locates() ? settings.layout().learnerNodes() : List.of());
         this.learner = newLearner();
-        List<Lane> all = new ArrayList<>(settings.lanes());
-        for (int i = 0; i < settings.lanes(); i++) {
-            all.add(new Lane(i, settings, rules, counters, proposers, resendTimeout, attempts, locator, random));
+        List<DatagramProducer> all = new ArrayList<>(settings.producers());
+        for (int i = 0; i < settings.producers(); i++) {
+            all.add(new DatagramProducer(i, settings, rules, counters, proposers, resendTimeout, attempts, locator,
+                    random));
         }
-        this.lanes = List.copyOf(all);
+        this.producers = List.copyOf(all);
     }
 
     private ClientLearner newLearner() {
@@ -195,20 +196,20 @@ public final class Client implements Role {
         catchUp.onFailed(request, why);
     }
 
-    /** How many lanes there are. */
-    public int lanes() {
-        return lanes.size();
+    /** How many producers there are. */
+    public int producers() {
+        return producers.size();
     }
 
     /**
      * Submits values. The client takes either all of the values or none. The values are sent at the end of the round,
      * and each value gets its outcome as a {@link ClientOutput}.
      *
-     * @param lane the lane, from 0
+     * @param producer the producer, from 0
      * @param values the values in order, at least one; the caller must not change them afterwards
      */
-    public Admission submit(int lane, List<Bytes> values, long nowNanos) {
-        return admitted(lanes.get(lane).submit(values, null, nowNanos), nowNanos);
+    public Admission submit(int producer, List<Bytes> values, long nowNanos) {
+        return admitted(producers.get(producer).submit(values, null, nowNanos), nowNanos);
     }
 
     /**
@@ -216,11 +217,11 @@ public final class Client implements Role {
      * earlier value that was delivered under this key. If the two values are equal, the outcome reports the position of
      * the earlier value. If they differ, the new value is refused.
      *
-     * @param lane the lane, from 0
+     * @param producer the producer, from 0
      * @param value the value; the caller must not change it afterwards
      */
-    public Admission submit(int lane, ValueKey key, Bytes value, long nowNanos) {
-        return admitted(lanes.get(lane).submit(List.of(value), key, nowNanos), nowNanos);
+    public Admission submit(int producer, ValueKey key, Bytes value, long nowNanos) {
+        return admitted(producers.get(producer).submit(List.of(value), key, nowNanos), nowNanos);
     }
 
     /**
@@ -294,9 +295,9 @@ public final class Client implements Role {
                 releaseOutcomes(effects);
             }
             case KeyLocated located -> {
-                Lane lane = locator.onLocated(located) ? null : bySession.get(located.session());
-                if (lane != null) {
-                    lane.onUnasked(located);
+                DatagramProducer producer = locator.onLocated(located) ? null : bySession.get(located.session());
+                if (producer != null) {
+                    producer.onUnasked(located);
                 }
                 releaseOutcomes(effects);
             }
@@ -319,11 +320,12 @@ public final class Client implements Role {
         if (!blocks.isEmpty()) {
             // One value that is too large must not fail the blocks that shared its message. Each is resent alone.
             RefusalReason ofEach = blocks.size() > 1 && reason.isOfContents() ? RefusalReason.NOT_SENT : reason;
-            blocks.forEach(block -> lanes.get(block.lane).onRefused(block, refused.attempt(), ofEach, nowNanos));
+            blocks.forEach(block -> producers.get(block.producer).onRefused(block, refused.attempt(), ofEach,
+                    nowNanos));
             return;
         }
-        for (Lane lane : lanes) {
-            lane.onControlRefused(reason, nowNanos);
+        for (DatagramProducer producer : producers) {
+            producer.onControlRefused(reason, nowNanos);
         }
     }
 
@@ -336,13 +338,13 @@ public final class Client implements Role {
             learn(nowNanos, effects);
         }
         proposers.useLog(learner.logId());
-        for (int i = 0; i < lanes.size() && !catchUp.isRunning(); i++) {
-            Lane lane = lanes.get(i);
-            if (lane.state() == Lane.State.IDLE && learnerStarted && submits) {
-                lane.begin(nowNanos);
-                learner.expectNonce(lane.nonceHigh(), lane.nonceLow());
+        for (int i = 0; i < producers.size() && !catchUp.isRunning(); i++) {
+            DatagramProducer producer = producers.get(i);
+            if (producer.state() == DatagramProducer.State.IDLE && learnerStarted && submits) {
+                producer.begin(nowNanos);
+                learner.expectNonce(producer.nonceHigh(), producer.nonceLow());
             }
-            lane.onRound(nowNanos, effects);
+            producer.onRound(nowNanos, effects);
         }
         locator.onRound(nowNanos, effects);
         releaseOutcomes(effects);
@@ -362,7 +364,7 @@ public final class Client implements Role {
         if (catchUp.isRunning() || learner.needsPeer()) {
             // The proposer is not silent: the client sends it nothing, and cannot see what it has decided.
             proposers.onAnswer(nowNanos);
-            lanes.forEach(lane -> lane.expire(nowNanos, effects));
+            producers.forEach(producer -> producer.expire(nowNanos, effects));
             catchUp.onRound(learner, isAwaited(), nowNanos, learnerEffects, effects);
             takeFromLearner(nowNanos, effects);
         }
@@ -388,8 +390,8 @@ public final class Client implements Role {
 
     /** Whether a value that was sent has no outcome yet. */
     private boolean isAwaited() {
-        for (int i = 0; i < lanes.size(); i++) {
-            if (lanes.get(i).isAwaited()) {
+        for (int i = 0; i < producers.size(); i++) {
+            if (producers.get(i).isAwaited()) {
                 return true;
             }
         }
@@ -397,8 +399,8 @@ public final class Client implements Role {
     }
 
     private void releaseOutcomes(Effects effects) {
-        for (int i = 0; i < lanes.size(); i++) {
-            lanes.get(i).releaseOutcomes(effects);
+        for (int i = 0; i < producers.size(); i++) {
+            producers.get(i).releaseOutcomes(effects);
         }
     }
 
@@ -406,9 +408,9 @@ public final class Client implements Role {
         if (away || follows || nowNanos - usedNanos < settings.idleNanos()) {
             return false;
         }
-        for (int i = 0; i < lanes.size(); i++) {
+        for (int i = 0; i < producers.size(); i++) {
             // If an idle client became active again only for a read, it has no sessions to check.
-            if (openRead != 0 || submits && !lanes.get(i).isIdle()) {
+            if (openRead != 0 || submits && !producers.get(i).isIdle()) {
                 // The client is not idle while a read or a value has no outcome, or a session is being opened or
                 // closed.
                 usedNanos = nowNanos;
@@ -420,8 +422,8 @@ public final class Client implements Role {
 
     private void goAway(long nowNanos, Effects effects) {
         if (submits) {
-            for (Lane lane : lanes) {
-                lane.leave(effects);
+            for (DatagramProducer producer : producers) {
+                producer.leave(effects);
             }
         }
         bySession.clear();
@@ -456,17 +458,17 @@ public final class Client implements Role {
                 deadline = Math.min(deadline, usedNanos + settings.idleNanos());
             }
         }
-        for (int i = 0; i < lanes.size(); i++) {
-            Lane lane = lanes.get(i);
-            deadline = Math.min(deadline, catchUp.isRunning() ? lane.expiryNanos() : lane.nextDeadlineNanos());
+        for (int i = 0; i < producers.size(); i++) {
+            DatagramProducer producer = producers.get(i);
+            deadline = Math.min(deadline, catchUp.isRunning() ? producer.expiryNanos() : producer.nextDeadlineNanos());
         }
         return catchUp.isRunning() ? Math.min(deadline, catchUp.nextDeadlineNanos(isAwaited())) : deadline;
     }
 
     @Override
     public void onStop(long nowNanos, Effects effects) {
-        for (Lane lane : lanes) {
-            lane.onStop(effects);
+        for (DatagramProducer producer : producers) {
+            producer.onStop(effects);
         }
         if (!away) {
             learner.onStop(nowNanos, learnerEffects);
@@ -506,7 +508,7 @@ public final class Client implements Role {
                 locator.useLog(started.logId());
                 expectedLogs.remove(started.logId());
                 if (!expectedLogs.isEmpty() || startedIn.isKnown() && !startedIn.equals(started.logId())) {
-                    lanes.forEach(lane -> lane.onOtherLog(!expectedLogs.isEmpty(), effects));
+                    producers.forEach(producer -> producer.onOtherLog(!expectedLogs.isEmpty(), effects));
                 }
                 expectedLogs.clear();
                 startedIn = started.logId();
@@ -536,51 +538,51 @@ public final class Client implements Role {
         List<ValueRun> runs = delivered.runs();
         for (int i = 0; i < runs.size(); i++) {
             ValueRun run = runs.get(i);
-            Lane lane = bySession.get(run.session());
-            if (lane != null
-                    && !lane.onDelivered(run, delivered.instance(), learner.logId(), nowNanos, effects)) {
-                // The log delivered values that the lane did not expect, such as values that a proposer had refused.
-                // The lane's record of this session can no longer be trusted.
-                abandon(lane, run.session(), effects);
+            DatagramProducer producer = bySession.get(run.session());
+            if (producer != null
+                    && !producer.onDelivered(run, delivered.instance(), learner.logId(), nowNanos, effects)) {
+                // The log delivered values that the producer did not expect, such as values that a proposer had
+                // refused. The producer's record of this session can no longer be trusted.
+                abandon(producer, run.session(), effects);
             }
         }
     }
 
     private void onBuffered(ValuesBuffered buffered, long nowNanos) {
-        Lane lane = bySession.get(buffered.session());
-        if (lane != null) {
-            lane.onBuffered(buffered.firstNumber(), buffered.count(), nowNanos);
+        DatagramProducer producer = bySession.get(buffered.session());
+        if (producer != null) {
+            producer.onBuffered(buffered.firstNumber(), buffered.count(), nowNanos);
         }
     }
 
     private void onOpened(SessionOpened opened, long nowNanos, Effects effects) {
-        for (Lane lane : lanes) {
-            if (lane.hasNonce(opened.nonceHigh(), opened.nonceLow())) {
-                lane.onOpened(opened.session(), opened.window(), nowNanos, effects);
-                bySession.put(opened.session(), lane);
+        for (DatagramProducer producer : producers) {
+            if (producer.hasNonce(opened.nonceHigh(), opened.nonceLow())) {
+                producer.onOpened(opened.session(), opened.window(), nowNanos, effects);
+                bySession.put(opened.session(), producer);
                 return;
             }
         }
     }
 
     private void onEnded(SessionEnded ended, Effects effects) {
-        Lane lane = bySession.remove(ended.session());
-        if (lane != null) {
-            lane.onEnded(ended.certain(), effects);
+        DatagramProducer producer = bySession.remove(ended.session());
+        if (producer != null) {
+            producer.onEnded(ended.certain(), effects);
         }
     }
 
     private void onNeedsRenewal(SessionNeedsRenewal idle, long nowNanos) {
-        Lane lane = bySession.get(idle.session());
-        if (lane != null) {
-            lane.onNeedsRenewal(nowNanos);
+        DatagramProducer producer = bySession.get(idle.session());
+        if (producer != null) {
+            producer.onNeedsRenewal(nowNanos);
         }
     }
 
-    private void abandon(Lane lane, SessionId session, Effects effects) {
+    private void abandon(DatagramProducer producer, SessionId session, Effects effects) {
         bySession.remove(session);
         learner.forgetSession(session);
-        lane.onEnded(false, effects);
+        producer.onEnded(false, effects);
     }
 
     /**
@@ -588,23 +590,23 @@ public final class Client implements Role {
      * is started later, and skips the instances that are decided by then.
      */
     private void onLearnerStopped(long nowNanos, Effects effects) {
-        if (learnerStarted && lanes.stream().anyMatch(Lane::hasWaitingObjectValue)) {
+        if (learnerStarted && producers.stream().anyMatch(DatagramProducer::hasWaitingObjectValue)) {
             expectedLogs.add(startedIn);
         }
         learnerStarted = false;
         learnerRestartNanos = nowNanos + LEARNER_RESTART_NANOS;
         catchUp.end();
         bySession.clear();
-        for (Lane lane : lanes) {
-            lane.onEnded(false, effects);
+        for (DatagramProducer producer : producers) {
+            producer.onEnded(false, effects);
         }
     }
 
     /** Returns the client's state now. */
     public ClientView view(long nowNanos) {
-        List<ClientView.LaneView> views = new ArrayList<>(lanes.size());
-        for (Lane lane : lanes) {
-            views.add(lane.view());
+        List<ClientView.ProducerView> views = new ArrayList<>(producers.size());
+        for (DatagramProducer producer : producers) {
+            views.add(producer.view());
         }
         return new ClientView(
                 away,

@@ -13,13 +13,13 @@ import io.synod.role.SettingRange;
  * @param layout the cluster
  * @param learner the settings of the learner inside the client
  * @param proposer the id of the proposer to begin with
- * @param lanes how many sessions to have at once; each session belongs to a lane, which has its own order of values and
- *     its own window
- * @param window how many values each lane may have in flight (sent but not yet delivered); this limit must not exceed
- *     the window of {@link SessionLimits#FLOOR}
- * @param windowBytes how many bytes each lane may have in flight; one block may exceed this limit
- * @param queueValuesMax how many values may wait in each lane for room in the window
- * @param queueBytesMax how many bytes may wait in each lane for room; a single value may exceed this limit
+ * @param producers how many sessions to have at once; each session belongs to a producer, which has its own order of
+ *     values and its own window
+ * @param window how many values each producer may have in flight (sent but not yet delivered); this limit must not
+ *     exceed the window of {@link SessionLimits#FLOOR}
+ * @param windowBytes how many bytes each producer may have in flight; one block may exceed this limit
+ * @param queueValuesMax how many values may wait in each producer for room in the window
+ * @param queueBytesMax how many bytes may wait in each producer for room; a single value may exceed this limit
  * @param blockBytesMax the size limit for a block of several values, chosen so that its message fits into one datagram.
  *     A block that is sent over a link {@linkplain io.synod.role.Links#batchBytes may be larger}
  * @param valueBytesMax the maximum size of a value, in bytes
@@ -37,7 +37,7 @@ public record ClientSettings(
         ClusterLayout layout,
         LearnerSettings learner,
         int proposer,
-        int lanes,
+        int producers,
         int window,
         long windowBytes,
         int queueValuesMax,
@@ -58,7 +58,7 @@ public record ClientSettings(
 
     public ClientSettings {
         SettingRange.requireBetween("proposer", proposer, 0, layout.proposers() - 1L);
-        SettingRange.requireBetween("lanes", lanes, 1, SessionLimits.SESSIONS_FLOOR / 2);
+        SettingRange.requireBetween("producers", producers, 1, SessionLimits.SESSIONS_FLOOR / 2);
         SettingRange.requireBetween("window", window, 1, SessionLimits.FLOOR.windowMax());
         SettingRange.requireBetween("windowBytes", windowBytes, 1, Integer.MAX_VALUE);
         SettingRange.requireBetween("queueValuesMax", queueValuesMax, 1, Integer.MAX_VALUE / 2);
@@ -97,77 +97,79 @@ public record ClientSettings(
     }
 
     public ClientSettings withLearner(LearnerSettings value) {
-        return new ClientSettings(layout, value, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
-                leaderTimeoutNanos);
+        return new ClientSettings(layout, value, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax,
+                locates, leaderTimeoutNanos);
     }
 
     /** Returns a copy that begins with the given proposer. */
     public ClientSettings withProposer(int value) {
-        return new ClientSettings(layout, learner, value, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
+        return new ClientSettings(layout, learner, value, producers, window, windowBytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
-    /** Returns a copy with the given number of lanes, each of which has its own session. */
-    public ClientSettings withLanes(int value) {
+    /** Returns a copy with the given number of producers, each of which has its own session. */
+    public ClientSettings withProducers(int value) {
         return new ClientSettings(layout, learner, proposer, value, window, windowBytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
-    /** Returns a copy with new limits on the values and bytes that each lane may have in flight. */
+    /** Returns a copy with new limits on the values and bytes that each producer may have in flight. */
     public ClientSettings withWindow(int values, long bytes) {
-        return new ClientSettings(layout, learner, proposer, lanes, values, bytes, queueValuesMax, queueBytesMax,
+        return new ClientSettings(layout, learner, proposer, producers, values, bytes, queueValuesMax, queueBytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
-    /** Returns a copy with new limits on the values and bytes that may wait in each lane before they are sent. */
+    /** Returns a copy with new limits on the values and bytes that may wait in each producer before they are sent. */
     public ClientSettings withQueue(int valuesMax, long bytesMax) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, valuesMax, bytesMax,
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, valuesMax, bytesMax,
                 blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
     /** Returns a copy in which a block of several values must fit into a datagram of the given size. */
     public ClientSettings withDatagramBytesMax(int value) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                Math.max(64, value - DATAGRAM_OVERHEAD_BYTES), valueBytesMax, deadlineNanos, idleNanos, resendNanosMin,
-                resendNanosMax, locates, leaderTimeoutNanos);
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, Math.max(64, value - DATAGRAM_OVERHEAD_BYTES), valueBytesMax, deadlineNanos, idleNanos,
+                resendNanosMin, resendNanosMax, locates, leaderTimeoutNanos);
     }
 
     public ClientSettings withValueBytesMax(int value) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, value, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, value, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
     public ClientSettings withDeadlineNanos(long value) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, valueBytesMax, value, idleNanos, resendNanosMin, resendNanosMax, locates,
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, valueBytesMax, value, idleNanos, resendNanosMin, resendNanosMax, locates,
                 leaderTimeoutNanos);
     }
 
     public ClientSettings withIdleNanos(long value) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, valueBytesMax, deadlineNanos, value, resendNanosMin, resendNanosMax, locates,
-                leaderTimeoutNanos);
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, valueBytesMax, deadlineNanos, value, resendNanosMin, resendNanosMax,
+                locates, leaderTimeoutNanos);
     }
 
     public ClientSettings withResendNanos(long min, long max) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, min, max, locates, leaderTimeoutNanos);
-    }
-
-    public ClientSettings withLocates(boolean value) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, value,
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, min, max, locates,
                 leaderTimeoutNanos);
     }
 
+    public ClientSettings withLocates(boolean value) {
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax,
+                value, leaderTimeoutNanos);
+    }
+
     public ClientSettings withLeaderTimeoutNanos(long value) {
-        return new ClientSettings(layout, learner, proposer, lanes, window, windowBytes, queueValuesMax, queueBytesMax,
-                blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax, locates, value);
+        return new ClientSettings(layout, learner, proposer, producers, window, windowBytes, queueValuesMax,
+                queueBytesMax, blockBytesMax, valueBytesMax, deadlineNanos, idleNanos, resendNanosMin, resendNanosMax,
+                locates, value);
     }
 }

@@ -162,7 +162,7 @@ final class Locator {
 
     /**
      * Asks which value was delivered under an idempotency key, and repeats the question until {@code giveUpNanos}. A
-     * lane asks when a value with a key is ready for delivery. The answer shows whether the key was used before.
+     * producer asks when a value with a key is ready for delivery. The answer shows whether the key was used before.
      * If the answer should be announced, the question is sent only when the announcement is late.
      */
     Question askKey(LocateKey locate, KeyWatch watch, long nowNanos, long giveUpNanos) {

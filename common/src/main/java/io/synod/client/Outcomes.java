@@ -8,9 +8,9 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outputs and counts the outcomes of a lane's values, in the order in which the values were submitted. Sometimes the
- * client must ask a learner for a value's index in its instance. That value's outcome and all later outcomes are then
- * <i>deferred</i> until the answer arrives or {@link Locator} gives up.
+ * Outputs and counts the outcomes of a producer's values, in the order in which the values were submitted. Sometimes
+ * the client must ask a learner for a value's index in its instance. That value's outcome and all later outcomes are
+ * then <i>deferred</i> until the answer arrives or {@link Locator} gives up.
  *
  * <p>The outcome of a value with an idempotency key also needs a learner's answer, because the key may have been used
  * before. These outcomes wait in a separate queue, so they do not hold up the values without a key.
@@ -136,7 +136,7 @@ final class Outcomes {
             return keyed.unknown;
         }
         if (delivery.value().equals(KeyLocated.CONFLICT)) {
-            return new ClientOutput.Refused(outcome.lane(), outcome.firstSerial(), 1, RefusalReason.CONFLICT);
+            return new ClientOutput.Refused(outcome.producer(), outcome.firstSerial(), 1, RefusalReason.CONFLICT);
         }
         long instance = rules.instanceOfKey(delivery.instance(), outcome.instance());
         if (instance > outcome.instance()) {
@@ -144,7 +144,7 @@ final class Outcomes {
         }
         return keyed.key.value().repeats(delivery.value())
                 ? outcome.at(instance, delivery.index())
-                : new ClientOutput.Refused(outcome.lane(), outcome.firstSerial(), 1,
+                : new ClientOutput.Refused(outcome.producer(), outcome.firstSerial(), 1,
                         RefusalReason.KEY_OF_ANOTHER_VALUE);
     }
 }

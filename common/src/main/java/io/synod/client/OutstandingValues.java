@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one lane that have no outcome yet. A value first waits in a queue. It is then <i>sealed</i>, which
+ * The values of one producer that have no outcome yet. A value first waits in a queue. It is then <i>sealed</i>, which
  * means that it is encoded into a block.
  *
  * <p>Values are counted in two ways. A value's <i>number</i> is assigned when it is sealed, and numbers restart at 1 in
- * each session. Its <i>serial</i> is its position among all values of the lane, across sessions. Outcomes are given in
- * the order of the serials, so the values without an outcome are always the lane's newest values.
+ * each session. Its <i>serial</i> is its position among all values of the producer, across sessions. Outcomes are given
+ * in the order of the serials, so the values without an outcome are always the producer's newest values.
  */
 final class OutstandingValues {
 
@@ -36,7 +36,7 @@ final class OutstandingValues {
      */
     record Place(LogId log, SessionId session, long instance, int firstIndex, Locator.@Nullable Question question) {}
 
-    private final int lane;
+    private final int producer;
     private final ClientRules rules;
     private final ClientCounters counters;
     private final LossDetector lossDetector;
@@ -60,8 +60,8 @@ final class OutstandingValues {
     private int sealedValues;
     private long sealedBytes;
 
-    OutstandingValues(int lane, ClientRules rules, ClientCounters counters, ResendTimeout resendTimeout) {
-        this.lane = lane;
+    OutstandingValues(int producer, ClientRules rules, ClientCounters counters, ResendTimeout resendTimeout) {
+        this.producer = producer;
         this.rules = rules;
         this.counters = counters;
         this.lossDetector = new LossDetector(resendTimeout);
@@ -161,7 +161,7 @@ final class OutstandingValues {
                 submission = waiting.peekFirst();
             }
         }
-        return sealed(new Block(lane, firstSerial, nextNumber, count, null, writer.endValues().take()), valueBytes);
+        return sealed(new Block(producer, firstSerial, nextNumber, count, null, writer.endValues().take()), valueBytes);
     }
 
     private Block sealKeyed(SessionId session, Submission submission, ValueKey key) {
@@ -169,7 +169,7 @@ final class OutstandingValues {
         writer.keyedValue(session, nextNumber, key.key(), value);
         submission.sealNext();
         waiting.removeFirst();
-        return sealed(new Block(lane, submission.firstSerial, nextNumber, 1, key, writer.take()), value.length());
+        return sealed(new Block(producer, submission.firstSerial, nextNumber, 1, key, writer.take()), value.length());
     }
 
     private Block sealed(Block block, long valueBytes) {
@@ -189,8 +189,9 @@ final class OutstandingValues {
     }
 
     /**
-     * Gives delivered values their outcomes. Returns false if the values are not the next values in this lane's blocks.
-     * In that case either the log has more values of the session than the client sent, or a value was delivered twice.
+     * Gives delivered values their outcomes. Returns false if the values are not the next values in this producer's
+     * blocks. In that case either the log has more values of the session than the client sent, or a value was delivered
+     * twice.
      */
     boolean deliver(long firstNumber, int count, Place place, long nowNanos, Effects effects) {
         int done = 0;
@@ -259,11 +260,12 @@ final class OutstandingValues {
         long latencyNanos = nowNanos - submission.submittedNanos;
         int index = place.firstIndex < 0 ? place.firstIndex : place.firstIndex + offset;
         ClientOutput.Decided decided =
-                new ClientOutput.Decided(lane, serial, count, place.log, place.instance, index, latencyNanos);
+                new ClientOutput.Decided(producer, serial, count, place.log, place.instance, index, latencyNanos);
         if (place.question == null) {
             outcomes.give(decided, effects);
         } else if (block.key != null) {
-            ClientOutput.Unknown unknown = new ClientOutput.Unknown(lane, serial, 1, place.session, block.firstNumber);
+            ClientOutput.Unknown unknown =
+                    new ClientOutput.Unknown(producer, serial, 1, place.session, block.firstNumber);
             outcomes.giveKeyed(decided, unknown, block.key, place.question, effects);
         } else {
             outcomes.giveLocated(decided, place.question, offset, effects);
@@ -356,9 +358,9 @@ final class OutstandingValues {
         long number = block.firstNumber + (first - block.firstSerial);
         RefusalReason refusal = rules.refusal(reason);
         if (refusal == null) {
-            outcomes.give(new ClientOutput.Unknown(lane, first, count, session, number), effects);
+            outcomes.give(new ClientOutput.Unknown(producer, first, count, session, number), effects);
         } else {
-            outcomes.give(new ClientOutput.Refused(lane, first, count, refusal), effects);
+            outcomes.give(new ClientOutput.Refused(producer, first, count, refusal), effects);
         }
         advance(count);
     }
@@ -375,7 +377,7 @@ final class OutstandingValues {
             waitingBytes -= submission.bytesUnsealed();
             long first = submission.firstSerial + submission.sealed;
             waiting.removeFirst();
-            outcomes.give(new ClientOutput.Refused(lane, first, count, RefusalReason.NOT_SENT), effects);
+            outcomes.give(new ClientOutput.Refused(producer, first, count, RefusalReason.NOT_SENT), effects);
             advance(count);
             submission = waiting.peekFirst();
         }

@@ -60,10 +60,10 @@ final class LocateHandler {
         if (watches.isEmpty()) {
             return;
         }
-        for (SessionTable.KeyedTurn turn : delivery.state().sessions().keyedTurns()) {
-            Watch watch = watches.get(turn.session());
-            if (watch != null && watch.logId.equals(logId) && turn.number() <= watch.lastNumber) {
-                LocateKey unasked = new LocateKey(logId, instance, turn.session(), turn.number(), turn.key());
+        for (SessionTable.AppliedKey applied : delivery.state().sessions().appliedKeys()) {
+            Watch watch = watches.get(applied.session());
+            if (watch != null && watch.logId.equals(logId) && applied.number() <= watch.lastNumber) {
+                LocateKey unasked = new LocateKey(logId, instance, applied.session(), applied.number(), applied.key());
                 effects.send(watch.client, Objects.requireNonNull(delivery.locate(unasked)));
             }
         }

@@ -16,10 +16,27 @@ public record Levels(int lowest, int highest) {
 
     /**
      * The first protocol level that has links. A link connects two nodes and retransmits the lost fragments of
-     * messages. From this level on, clients can also ask for envelopes, which are batches without the bytes of their
-     * values.
+     * messages.
      */
     public static final int LINKS = 3;
+
+    /** From this level on, clients can ask for envelopes, which are batches without the bytes of their values. */
+    public static final int ENVELOPES = LINKS;
+
+    /** From this level on, the log has streams and atomic appends. */
+    public static final int STREAMS = LINKS;
+
+    /** From this level on, acceptors report their clocks, and the leader stamps its batches with the log's time. */
+    public static final int TIMESTAMPS = LINKS;
+
+    /** From this level on, marks after the genesis entry say at which level a log begins. */
+    public static final int LEVEL_MARKS = LINKS;
+
+    /** From this level on, one frame pads a datagram to its exact limit. */
+    public static final int EXACT_PADDING = LINKS;
+
+    /** From this level on, two codes of retired messages stand for new messages. */
+    public static final int REUSED_CODES = LINKS;
 
     /** The first protocol level at which every datagram is bound to a log: it names the log that it was sent for. */
     public static final int BOUND = 4;

@@ -102,7 +102,7 @@ public final class ProposerChoice {
      * Returns the earliest time at which to resend a block, allowing for the time that it spends in the link to the
      * proposer. The result is {@code nowNanos} or earlier if the block may be resent now, or if links are not used.
      *
-     * @param bytes how many of the lane's bytes are sent but not yet delivered
+     * @param bytes how many of the producer's bytes are sent but not yet delivered
      */
     public long heldUntilNanos(LinkWait wait, Sent block, long answerNanos, long bytes, long nowNanos) {
         // Allow time for the rest of the path too. The leader sends one copy of the bytes to each acceptor, perhaps all

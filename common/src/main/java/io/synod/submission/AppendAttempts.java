@@ -42,7 +42,7 @@ final class AppendAttempts {
      */
     record Attempt(Object caller, EncodedAppend encoded, long endNanos, @Nullable AppendOutcome conflict) {}
 
-    private final ClientLane client;
+    private final Producer client;
     private final OutstandingCalls calls;
     private final LearnerQuestions questions;
     private final SubmissionRules rules;
@@ -51,7 +51,7 @@ final class AppendAttempts {
     private long explainingBytes;
 
     /** @param nowNanos gives the time of the input that the machine is handling */
-    AppendAttempts(ClientLane client, OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules,
+    AppendAttempts(Producer client, OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules,
             LongSupplier nowNanos, Consumer<SubmissionEffect> effects) {
         this.client = client;
         this.calls = calls;

@@ -60,7 +60,7 @@ final class OutstandingCalls {
         }
     }
 
-    private final ClientLane client;
+    private final Producer client;
     private final Ends ends;
     /** The calls without keys that wait for {@link #flush}. */
     private final List<Call> gathered = new ArrayList<>();
@@ -70,7 +70,7 @@ final class OutstandingCalls {
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final PendingKeys keyed;
 
-    OutstandingCalls(ClientLane client, SubmissionRules rules, Ends ends) {
+    OutstandingCalls(Producer client, SubmissionRules rules, Ends ends) {
         this.client = client;
         this.ends = ends;
         this.keyed = new PendingKeys(rules);

@@ -16,22 +16,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Submits the values of requests that have one value each. While few values are under way, a value is submitted at
- * once. Otherwise it waits for the next turn of a {@link CallBatcher}, because an instance for every few requests would
- * cost the cluster more than HTTP does.
+ * once. Otherwise it waits for the next batch of a {@link CallBatcher}, because an instance for every few requests
+ * would cost the cluster more than HTTP does.
  *
- * <p>After a turn of several values, the next turn waits for the same number of new requests. Without this wait, the
+ * <p>After a batch of several values, the next batch waits for the same number of new requests. Without this wait, the
  * connections would split into groups that wait for each other. The requests may never come, so the wait lasts no
- * longer than the previous turn took. Thread-safe.
+ * longer than the previous batch took. Thread-safe.
  */
 final class RequestBatcher {
 
-    /** If this many values are under way, a further value waits for its turn. */
+    /** If this many values are under way, a further value waits for the next batch. */
     static final int AT_ONCE_MAX = 2;
 
-    /** After this time the next turn begins even if the present turn has not ended, as when no proposer leads. */
-    private static final long TURN_MILLIS_MAX = 10;
+    /** After this time the next batch begins even if the present batch has not ended, as when no proposer leads. */
+    private static final long BATCH_MILLIS_MAX = 10;
     /** The wait for new requests takes at most a fifth of that time, which is 2 ms. */
-    private static final int LINGERS_A_TURN = 5;
+    private static final int LINGERS_A_BATCH = 5;
 
     /** Takes values as {@link Submissions#submit(List, List, Submissions.Outcomes)} does. */
     @FunctionalInterface
@@ -42,33 +42,33 @@ final class RequestBatcher {
     private record Posted(Bytes value, Consumer<ValueOutcome> outcome) {}
 
     private final Target target;
-    private final CallBatcher<Void> turns;
+    private final CallBatcher<Void> batches;
     private final long lingerNanosMax;
     private final LongSupplier nanoClock;
     private final AtomicInteger underWay = new AtomicInteger();
-    /** Whether the last turn had several values. Their senders are likely to send their next requests soon. */
+    /** Whether the last batch had several values. Their senders are likely to send their next requests soon. */
     private volatile boolean crowded;
     private volatile @Nullable Linger linger;
 
-    /** The values of the turn that is being sent. Only the thread that begins the turn uses this list. */
-    private List<Posted> turn = new ArrayList<>();
+    /** The values of the batch that is being sent. Only the thread that begins the batch uses this list. */
+    private List<Posted> batch = new ArrayList<>();
 
     RequestBatcher(Target target) {
-        this(target, TURN_MILLIS_MAX, System::nanoTime);
+        this(target, BATCH_MILLIS_MAX, System::nanoTime);
     }
 
-    RequestBatcher(Target target, long turnMillisMax, LongSupplier nanoClock) {
+    RequestBatcher(Target target, long batchMillisMax, LongSupplier nanoClock) {
         this.target = target;
-        this.turns = CallBatcher.ofCommands(this::submitTurn, turnMillisMax);
-        this.lingerNanosMax = TimeUnit.MILLISECONDS.toNanos(turnMillisMax) / LINGERS_A_TURN;
+        this.batches = CallBatcher.ofCommands(this::submitBatch, batchMillisMax);
+        this.lingerNanosMax = TimeUnit.MILLISECONDS.toNanos(batchMillisMax) / LINGERS_A_BATCH;
         this.nanoClock = nanoClock;
     }
 
     /**
      * Submits a value.
      *
-     * @param key the value's idempotency key, null if it has none. A value with a key joins no turn, because it would
-     *     hold up the turn until a learner answers
+     * @param key the value's idempotency key, null if it has none. A value with a key joins no batch, because it would
+     *     hold up the batch until a learner answers
      */
     CompletableFuture<ValueOutcome> submit(Bytes value, @Nullable Bytes key) {
         CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
@@ -76,7 +76,7 @@ final class RequestBatcher {
             target.submit(List.of(value), key == null ? null : List.of(key),
                     (first, count, known) -> end(outcome, known));
         } else {
-            turns.call(ended -> join(value, outcome, ended));
+            batches.call(ended -> join(value, outcome, ended));
             Linger waiting = linger;
             if (waiting != null) {
                 waiting.arrived();
@@ -86,13 +86,13 @@ final class RequestBatcher {
     }
 
     private void join(Bytes value, CompletableFuture<ValueOutcome> outcome, Runnable ended) {
-        List<Posted> all = turn;
+        List<Posted> all = batch;
         boolean isFirst = all.isEmpty();
         long begunNanos = nanoClock.getAsLong();
         all.add(new Posted(value, known -> {
             if (isFirst && all.size() > 1) {
-                // The first value keeps the turn open. The wait begins before that value's outcome is told, so that its
-                // sender's next request is counted.
+                // The first value keeps the batch open. The wait begins before that value's outcome is told, so that
+                // its sender's next request is counted.
                 linger = new Linger(all.size(), Math.min(nanoClock.getAsLong() - begunNanos, lingerNanosMax), ended);
                 end(outcome, known);
             } else {
@@ -107,9 +107,9 @@ final class RequestBatcher {
         outcome.complete(known);
     }
 
-    private void submitTurn() {
-        List<Posted> all = turn;
-        turn = new ArrayList<>();
+    private void submitBatch() {
+        List<Posted> all = batch;
+        batch = new ArrayList<>();
         crowded = all.size() > 1;
         submitTogether(all);
     }

@@ -24,15 +24,15 @@ public sealed interface SubmissionEffect {
     record AppendEnded(Object caller, AppendOutcome outcome) implements SubmissionEffect {}
 
     /**
-     * A call of {@link SubmissionMachine#clear} has succeeded, so the caller may submit.
+     * A call of {@link SubmissionMachine#validate} has succeeded, so the caller may submit.
      *
      * @param log the log in which the append's positions are valid, for {@link EncodedAppend#in}; unknown if the caller
      *     has named no log
      */
-    record Cleared(Object caller, LogId log) implements SubmissionEffect {}
+    record Validated(Object caller, LogId log) implements SubmissionEffect {}
 
     /**
-     * A call of {@link SubmissionMachine#check} has ended, or a call of {@link SubmissionMachine#clear} has failed.
+     * A call of {@link SubmissionMachine#check} has ended, or a call of {@link SubmissionMachine#validate} has failed.
      */
     record Answered(Object caller, LearnerAnswer.Conclusive answer) implements SubmissionEffect {}
 

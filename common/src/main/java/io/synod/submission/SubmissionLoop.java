@@ -4,7 +4,7 @@ import io.synod.runtime.loop.EventLoop;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link SubmissionMachine} and its lane, on one thread at a time. Thread-safe. */
+/** Runs a {@link SubmissionMachine} and its producer, on one thread at a time. Thread-safe. */
 public interface SubmissionLoop {
 
     /** Has a task run with the present time in nanoseconds. Returns false if the task will not run. */

@@ -29,42 +29,42 @@ import org.jspecify.annotations.Nullable;
  * the call in the effects.
  *
  * <p>Values and appends reach the client in the order of the calls; only an append that is submitted again comes later.
- * Labeled values and appends need a {@link #clearance}. If the present clearance does not cover them, the caller calls
- * {@link #clear}, and submits nothing until that call has ended. So only that caller waits, and its order is kept.
+ * Labeled values and appends need checks. If the {@link #checkCache} does not cover them, the caller calls
+ * {@link #validate}, and submits nothing until that call has ended. So only that caller waits, and its order is kept.
  */
 @Deterministic
 public final class SubmissionMachine {
 
-    private final ClientLane client;
+    private final Producer client;
     private final long deadlineNanos;
     private final Supplier<LogId> presentLog;
     private final ArrayDeque<SubmissionEffect> effects = new ArrayDeque<>();
     private final OutstandingCalls calls;
     private final LearnerQuestions questions;
     private final AppendAttempts appends;
-    private StreamClearance clearance;
+    private StreamCheckCache checkCache;
     /** The time of the input that is being handled. */
     private long inputNanos;
 
     /**
-     * Creates the machine of a client's lane. No other code may submit values to that lane.
+     * Creates the machine of a client's producer. No other code may submit values to that producer.
      *
      * @param deadlineNanos for how long the conditions of a refused append are brought up to date
      * @param presentLog gives the log that the client's node is in
      * @param learners gives the present learners. The machine only names them in its effects, and never calls them
      * @param random chooses among the learners
      */
-    public SubmissionMachine(ClientLane client, long deadlineNanos, Supplier<LogId> presentLog,
+    public SubmissionMachine(Producer client, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random) {
         this(client, deadlineNanos, presentLog, learners, random, new SubmissionRules());
     }
 
-    SubmissionMachine(ClientLane client, long deadlineNanos, Supplier<LogId> presentLog,
+    SubmissionMachine(Producer client, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random, SubmissionRules rules) {
         this.client = client;
         this.deadlineNanos = deadlineNanos;
         this.presentLog = presentLog;
-        this.clearance = new StreamClearance(rules);
+        this.checkCache = new StreamCheckCache(rules);
         this.calls = new OutstandingCalls(client, rules, this::onValuesEnded);
         this.questions = new LearnerQuestions(learners, random, rules, () -> inputNanos, effects::addLast);
         this.appends = new AppendAttempts(client, calls, questions, rules, () -> inputNanos, effects::addLast);
@@ -119,33 +119,33 @@ public final class SubmissionMachine {
         calls.flush(nowNanos);
     }
 
-    /** Submits an append that has been cleared. The append ends with one {@link SubmissionEffect.AppendEnded}. */
+    /** Submits an append that has been validated. The append ends with one {@link SubmissionEffect.AppendEnded}. */
     public void append(Object caller, EncodedAppend append, long nowNanos) {
         inputNanos = nowNanos;
         appends.submit(new AppendAttempts.Attempt(caller, append, nowNanos + deadlineNanos, null));
     }
 
-    /** Returns what may be submitted without a call of {@link #clear}. */
-    public StreamClearance clearance() {
-        return clearance;
+    /** Returns what may be submitted without a call of {@link #validate}. */
+    public StreamCheckCache checkCache() {
+        return checkCache;
     }
 
     /**
      * Makes sure that the cluster supports streams (rule T12), and that an append's positions are valid in the present
-     * log (rules T11, T13). The learners are asked only what the present clearance does not cover. The call ends with
-     * {@link SubmissionEffect.Cleared}, or with a {@link SubmissionEffect.Answered} that says why it has failed.
+     * log (rules T11, T13). The learners are asked only what the cache does not cover. The call ends with
+     * {@link SubmissionEffect.Validated}, or with a {@link SubmissionEffect.Answered} that says why it has failed.
      *
      * @param append the append that the caller wants to submit; null if the caller wants to submit labeled values
      */
-    public void clear(Object caller, @Nullable EncodedAppend append, long nowNanos) {
+    public void validate(Object caller, @Nullable EncodedAppend append, long nowNanos) {
         inputNanos = nowNanos;
         LogId present = presentLog.get();
-        clearance = clearance.withPresentLog(present);
-        if (clearance.hasStreams(present)) {
+        checkCache = checkCache.withPresentLog(present);
+        if (checkCache.hasStreams(present)) {
             clearPositions(caller, append);
         } else {
             questions.confirmStreams(level -> {
-                clearance = clearance.withStreamsIn(present, level).withPresentLog(presentLog.get());
+                checkCache = checkCache.withStreamsIn(present, level).withPresentLog(presentLog.get());
                 clearPositions(caller, append);
             }, failure -> effects.addLast(new SubmissionEffect.Answered(caller, failure)));
         }
@@ -153,20 +153,20 @@ public final class SubmissionMachine {
 
     private void clearPositions(Object caller, @Nullable EncodedAppend append) {
         noteSeen();
-        LogId trusted = clearance.trustedLog(append, presentLog.get(), ServedEnd.NONE, inputNanos);
+        LogId trusted = checkCache.trustedLog(append, presentLog.get(), ServedEnd.NONE, inputNanos);
         if (trusted != null) {
-            effects.addLast(new SubmissionEffect.Cleared(caller, trusted));
+            effects.addLast(new SubmissionEffect.Validated(caller, trusted));
         } else {
             questions.check(Objects.requireNonNull(append).log(), append.append(),
                     answer -> effects.addLast(answer instanceof LearnerAnswer.Found found
-                            ? new SubmissionEffect.Cleared(caller, found.findings().log())
+                            ? new SubmissionEffect.Validated(caller, found.findings().log())
                             : new SubmissionEffect.Answered(caller, answer)));
         }
     }
 
     private void noteSeen() {
         LogId present = presentLog.get();
-        clearance = clearance.withSeen(present, client.nextIn(present));
+        checkCache = checkCache.withSeen(present, client.nextIn(present));
     }
 
     /**
@@ -192,7 +192,7 @@ public final class SubmissionMachine {
         questions.onReminder(number);
     }
 
-    /** Takes an output of the lane. This method submits nothing, so the host may call it while a round ends. */
+    /** Takes an output of the producer. This method submits nothing, so the host may call it while a round ends. */
     public void onOutput(ClientOutput output, long nowNanos) {
         inputNanos = nowNanos;
         switch (output) {
@@ -202,15 +202,15 @@ public final class SubmissionMachine {
                     calls.onOutcome(refused.firstSerial(), refused.count(), new ValueOutcome.Refused(refused.reason()));
             case ClientOutput.Unknown unknown -> calls.onOutcome(unknown.firstSerial(), unknown.count(),
                     new ValueOutcome.Unknown(unknown.session(), unknown.firstNumber()));
-            case ClientOutput.SessionOpened unused -> clearance = clearance.withPresentLog(presentLog.get());
+            case ClientOutput.SessionOpened unused -> checkCache = checkCache.withPresentLog(presentLog.get());
             case ClientOutput.SessionLost unused -> {}
         }
     }
 
-    /** Takes the outcome of consecutive values from a lane that gives no {@link ClientOutput}s. */
+    /** Takes the outcome of consecutive values from a producer that gives no {@link ClientOutput}s. */
     public void onOutcome(long firstSerial, int count, ValueOutcome outcome, long nowNanos) {
         inputNanos = nowNanos;
-        clearance = clearance.withPresentLog(presentLog.get());
+        checkCache = checkCache.withPresentLog(presentLog.get());
         calls.onOutcome(firstSerial, count, outcome);
     }
 
@@ -226,7 +226,7 @@ public final class SubmissionMachine {
             // An append that has failed a condition was decided too, so the client's log is alive.
             if (outcome instanceof ValueOutcome.Decided
                     || outcome instanceof ValueOutcome.Refused refused && refused.reason() == RefusalReason.CONFLICT) {
-                clearance = clearance.withAppendDecidedAt(inputNanos);
+                checkCache = checkCache.withAppendDecidedAt(inputNanos);
                 noteSeen();
             }
             appends.onOutcome(attempt, outcome);

@@ -73,7 +73,7 @@ class SubmissionRules {
 
     /** Returns whether a learner that reports this protocol level supports streams (rule T12). */
     boolean hasStreams(int level) {
-        return level >= Levels.LINKS;
+        return level >= Levels.STREAMS;
     }
 
     /**

@@ -137,13 +137,13 @@ public final class Submissions implements OutputSink {
     /** How many calls wait for the event loop. The thread that raises this count from 0 wakes the loop. */
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicReference<ServedEnd> servedEnd = new AtomicReference<>(ServedEnd.NONE);
-    private volatile StreamClearance clearance;
+    private volatile StreamCheckCache checkCache;
     private volatile LongConsumer latencyNanos = nanos -> {};
 
     /** Creates the object for a service, which asks each question to a learner on a virtual thread. */
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners) {
-        this(ClientLane.of(client, 0), SubmissionLoop.of(loop), deadlineNanos, presentLog, learners,
+        this(Producer.of(client, 0), SubmissionLoop.of(loop), deadlineNanos, presentLog, learners,
                 learner -> question -> Thread.ofVirtual().name("synod-question").start(question));
     }
 
@@ -156,13 +156,13 @@ public final class Submissions implements OutputSink {
      * @param asking gives what runs the calls to a learner, which wait for their answers. The calls to one learner must
      *     not wait for those to another
      */
-    public Submissions(ClientLane lane, SubmissionLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
+    public Submissions(Producer producer, SubmissionLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners, Function<StreamCalls, Executor> asking) {
-        this.machine = new SubmissionMachine(lane, deadlineNanos, presentLog, learners, new SplittableRandom());
+        this.machine = new SubmissionMachine(producer, deadlineNanos, presentLog, learners, new SplittableRandom());
         this.loop = loop;
         this.presentLog = presentLog;
         this.asking = asking;
-        this.clearance = machine.clearance();
+        this.checkCache = machine.checkCache();
         loop.whenEnded(this::end);
     }
 
@@ -180,7 +180,7 @@ public final class Submissions implements OutputSink {
      * @param value the value, whose bytes must not be changed afterwards
      * @param key the value's idempotency key, null if it has none
      */
-    public CompletableFuture<ValueOutcome> submitInTurn(Bytes value, @Nullable Bytes key) {
+    public CompletableFuture<ValueOutcome> submitInBatch(Bytes value, @Nullable Bytes key) {
         return batcher.submit(value, key);
     }
 
@@ -243,7 +243,7 @@ public final class Submissions implements OutputSink {
             Consumer<AppendOutcome> impossible) throws InterruptedException {
         EncodedAppend encoded = EncodedAppend.of(append, key, log);
         try {
-            encoded = encoded.in(clear(encoded));
+            encoded = encoded.in(validate(encoded));
         } catch (ImpossibleException e) {
             impossible.accept(e.outcome());
             return;
@@ -258,7 +258,7 @@ public final class Submissions implements OutputSink {
      * @throws ImpossibleException if the cluster does not support streams, or no learner answers
      */
     public void requireStreams() throws ImpossibleException, InterruptedException {
-        var unused = clear(null);
+        var unused = validate(null);
     }
 
     /**
@@ -267,7 +267,7 @@ public final class Submissions implements OutputSink {
      */
     public boolean keysIgnoreTraces() throws ImpossibleException, InterruptedException {
         requireStreams();
-        return clearance.keysIgnoreTraces();
+        return checkCache.keysIgnoreTraces();
     }
 
     /**
@@ -279,17 +279,17 @@ public final class Submissions implements OutputSink {
     }
 
     /** Returns the log in which the append's positions are valid. */
-    private LogId clear(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
-        LogId covered = clearance.logFor(append, presentLog.get(), servedEnd.get(), System.nanoTime());
+    private LogId validate(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
+        LogId covered = checkCache.logFor(append, presentLog.get(), servedEnd.get(), System.nanoTime());
         if (covered != null) {
             return covered;
         }
-        SubmissionEffect end = await((call, nowNanos) -> machine.clear(call, append, nowNanos));
+        SubmissionEffect end = await((call, nowNanos) -> machine.validate(call, append, nowNanos));
         // A node that has ended refuses whatever the caller submits next, and that refusal names the true reason.
         if (end instanceof SubmissionEffect.Answered failed && !hasEnded()) {
             var unused = findingsOrThrow(failed.answer());
         }
-        return end instanceof SubmissionEffect.Cleared cleared ? cleared.log() : LogId.UNKNOWN;
+        return end instanceof SubmissionEffect.Validated validated ? validated.log() : LogId.UNKNOWN;
     }
 
     /**
@@ -404,15 +404,15 @@ public final class Submissions implements OutputSink {
     }
 
     private void runEffects() {
-        // The clearance is published first, so that a caller who gets an outcome sees the clearance that goes with it.
-        clearance = machine.clearance();
+        // The cache is published first, so that a caller who gets an outcome sees the cache that goes with it.
+        checkCache = machine.checkCache();
         for (SubmissionEffect effect = machine.nextEffect(); effect != null; effect = machine.nextEffect()) {
             switch (effect) {
                 case SubmissionEffect.ValuesEnded ended ->
                         ((Outcomes) ended.caller()).accept(ended.first(), ended.count(), ended.outcome());
                 case SubmissionEffect.AppendEnded ended ->
                         ((AppendCall) ended.caller()).outcome.accept(ended.outcome());
-                case SubmissionEffect.Cleared cleared -> ((WaitingCall) cleared.caller()).end.add(cleared);
+                case SubmissionEffect.Validated validated -> ((WaitingCall) validated.caller()).end.add(validated);
                 case SubmissionEffect.Answered answered -> ((WaitingCall) answered.caller()).end.add(answered);
                 case SubmissionEffect.Ask question -> ask(question);
                 case SubmissionEffect.Remind remind -> remind(remind);

@@ -359,17 +359,17 @@ class ClientPaperTests {
         assertThat(cluster.outputs.getLast()).isInstanceOf(ClientOutput.Decided.class);
     }
 
-    // --- lanes ---
+    // --- producers ---
 
     @Test
-    void lanesHaveSessionsOfTheirOwn() {
-        ScriptedCluster many = ScriptedCluster.open(SETTINGS.withLanes(3));
+    void producersHaveSessionsOfTheirOwn() {
+        ScriptedCluster many = ScriptedCluster.open(SETTINGS.withProducers(3));
         many.submit(0, "a");
         many.submit(2, "b");
         List<Sent> sent = many.takeSent();
         assertThat(sent.get(0).values().session()).isNotEqualTo(sent.get(1).values().session());
         many.decide(sent.get(1), sent.get(0));
-        assertThat(many.outputs).extracting(ClientOutput::lane).containsExactly(2, 0);
+        assertThat(many.outputs).extracting(ClientOutput::producer).containsExactly(2, 0);
     }
 
     private void refuseAllUntilTheDeadline(Reason reason) {

@@ -9,7 +9,7 @@ import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
-import io.synod.submission.ClientLane;
+import io.synod.submission.Producer;
 import io.synod.submission.SubmissionEffect;
 import io.synod.submission.SubmissionMachine;
 import io.synod.submission.outcome.ValueOutcome;
@@ -55,7 +55,7 @@ class ObjectValueTests {
     void o4ACommandForTheFormerLogThatComesAfterTheChangeIsRefused() {
         cluster.beginOtherLog();
         cluster.pass(3_000);
-        SubmissionMachine machine = new SubmissionMachine(ClientLane.of(cluster.client, 0), 1, cluster.client::logId,
+        SubmissionMachine machine = new SubmissionMachine(Producer.of(cluster.client, 0), 1, cluster.client::logId,
                 List::of, new SplittableRandom(1));
 
         machine.submit("former", List.of(COMMAND), null, List.of(LOG), cluster.nowNanos());

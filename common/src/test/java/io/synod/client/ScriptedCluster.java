@@ -127,14 +127,14 @@ final class ScriptedCluster {
         return submit(0, values);
     }
 
-    Admission submit(int lane, String... values) {
-        Admission admission = client.submit(lane, Arrays.stream(values).map(Bytes::ofUtf8).toList(), nowNanos);
+    Admission submit(int producer, String... values) {
+        Admission admission = client.submit(producer, Arrays.stream(values).map(Bytes::ofUtf8).toList(), nowNanos);
         round();
         return admission;
     }
 
-    Admission submit(int lane, List<Bytes> values) {
-        Admission admission = client.submit(lane, values, nowNanos);
+    Admission submit(int producer, List<Bytes> values) {
+        Admission admission = client.submit(producer, values, nowNanos);
         round();
         return admission;
     }

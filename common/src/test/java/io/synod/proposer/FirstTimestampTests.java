@@ -24,7 +24,7 @@ class FirstTimestampTests {
 
     /** Returns a leader with a submitted value. It has heard two of three clocks, and one of the two is wrong. */
     private static ProposerRig leaderInDoubt(ProposerRules rules) {
-        return leaderInDoubt(rules, Levels.LINKS);
+        return leaderInDoubt(rules, Levels.TIMESTAMPS);
     }
 
     private static ProposerRig leaderInDoubt(ProposerRules rules, int level) {

@@ -32,7 +32,7 @@ class LearnerQuestionsTests {
     private static class Learner implements StreamCalls {
         @Override
         public int streamLevel() {
-            return Levels.LINKS;
+            return Levels.STREAMS;
         }
 
         @Override

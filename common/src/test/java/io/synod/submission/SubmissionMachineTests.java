@@ -29,8 +29,8 @@ import io.synod.submission.SubmissionEffect.Answered;
 import io.synod.submission.SubmissionEffect.AppendEnded;
 import io.synod.submission.SubmissionEffect.Ask;
 import io.synod.submission.SubmissionEffect.AskCheck;
-import io.synod.submission.SubmissionEffect.Cleared;
 import io.synod.submission.SubmissionEffect.Remind;
+import io.synod.submission.SubmissionEffect.Validated;
 import io.synod.submission.SubmissionEffect.ValuesEnded;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.AppendOutcome.Conflict;
@@ -60,7 +60,7 @@ class SubmissionMachineTests {
             new AppendOutcome.Conflicting(LOG, List.of(new Conflict(false, "s", READ, LATER)));
 
     private static final class FakeLearner implements StreamCalls {
-        private int level = Levels.LINKS;
+        private int level = Levels.STREAMS;
         private boolean isSilent;
         private Kind kind = Kind.UNCHANGED;
         private LogPosition consumer = LogPosition.NOWHERE;
@@ -110,27 +110,27 @@ class SubmissionMachineTests {
     private SubmissionMachine machine = machine(new SubmissionRules());
 
     private SubmissionMachine machine(SubmissionRules rules) {
-        return new SubmissionMachine(new SeeingLane(), DEADLINE_NANOS, () -> presentLog, () -> learners,
+        return new SubmissionMachine(new SeeingProducer(), DEADLINE_NANOS, () -> presentLog, () -> learners,
                 new SplittableRandom(2), rules);
     }
 
     /** The client has no cluster, so the test says how far the client has seen the log. */
-    private final class SeeingLane implements ClientLane {
-        private final ClientLane lane = ClientLane.of(client, 0);
+    private final class SeeingProducer implements Producer {
+        private final Producer producer = Producer.of(client, 0);
 
         @Override
         public Admission submit(List<Bytes> values, long atNanos) {
-            return lane.submit(values, atNanos);
+            return producer.submit(values, atNanos);
         }
 
         @Override
         public Admission submit(ValueKey key, Bytes value, long atNanos) {
-            return lane.submit(key, value, atNanos);
+            return producer.submit(key, value, atNanos);
         }
 
         @Override
         public boolean expectLog(LogId log) {
-            return lane.expectLog(log);
+            return producer.expectLog(log);
         }
 
         @Override
@@ -197,13 +197,13 @@ class SubmissionMachineTests {
                 logOfPositions);
     }
 
-    /** Clears and submits an append. It must make as many attempts as there are outcomes to give. */
+    /** Validates and submits an append. It must make as many attempts as there are outcomes to give. */
     private AppendOutcome submit(@Nullable Bytes key, ValueOutcome... outcomes) {
         long serial = taken();
-        machine.clear("a", append(key), nowNanos);
+        machine.validate("a", append(key), nowNanos);
         List<SubmissionEffect> told = effectsAfterAnswers();
-        if (told.getFirst() instanceof Cleared cleared) {
-            machine.append("a", append(key).in(cleared.log()), nowNanos);
+        if (told.getFirst() instanceof Validated validated) {
+            machine.append("a", append(key).in(validated.log()), nowNanos);
             told = effects();
         }
         for (ValueOutcome outcome : outcomes) {
@@ -289,14 +289,14 @@ class SubmissionMachineTests {
         give(1, CONFLICT);
         machine.append("sent", append(null), nowNanos);
         machine.submit("gathered", List.of(KEY), null, nowNanos);
-        machine.clear("clearing", null, nowNanos);
+        machine.validate("validating", null, nowNanos);
         assertThat(effects()).hasSize(2).hasOnlyElementsOfType(Ask.class);
         machine.onNodeEnded("why");
         ValueOutcome failed = new ValueOutcome.NodeFailed("why");
         LearnerAnswer.Denied denied = new LearnerAnswer.Denied(Obstacle.UNAVAILABLE, "this client does not run: why");
         assertThat(effects()).containsExactly(new AppendEnded("sent", new AppendOutcome.Submitted(failed)),
                 new ValuesEnded("gathered", 0, 1, failed), new AppendEnded("refused", denied.outcome()),
-                new Answered("clearing", denied));
+                new Answered("validating", denied));
     }
 
     @Test
@@ -325,12 +325,12 @@ class SubmissionMachineTests {
     @Test
     void t11PositionsAreTrustedOnlyInThePresentLogAndSoonAfterADecidedAppend() {
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
-        StreamClearance clearance = machine.clearance();
-        assertThat(clearance.logFor(append(null), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS - 1))
+        StreamCheckCache checkCache = machine.checkCache();
+        assertThat(checkCache.logFor(append(null), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS - 1))
                 .isEqualTo(LOG);
-        assertThat(clearance.logFor(append(null), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS)).isNull();
-        assertThat(clearance.logFor(append(null).in(new LogId(8)), LOG, ServedEnd.NONE, 0)).isNull();
-        assertThat(clearance.logFor(append(null).in(LogId.UNKNOWN), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS))
+        assertThat(checkCache.logFor(append(null), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS)).isNull();
+        assertThat(checkCache.logFor(append(null).in(new LogId(8)), LOG, ServedEnd.NONE, 0)).isNull();
+        assertThat(checkCache.logFor(append(null).in(LogId.UNKNOWN), LOG, ServedEnd.NONE, SubmissionRules.FRESH_NANOS))
                 .isEqualTo(LOG);
     }
 
@@ -338,13 +338,13 @@ class SubmissionMachineTests {
     void t13AReadVouchesOnlyForItsOwnLogAndNotForThatLogsLife() {
         seenUpTo = 1;
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
-        StreamClearance clearance = machine.clearance();
+        StreamCheckCache checkCache = machine.checkCache();
         ServedEnd read = new ServedEnd(LOG, READ.instance());
         ServedEnd earlier = new ServedEnd(LOG, READ.instance() - 1);
-        assertThat(clearance.logFor(append(null), LOG, read.then(earlier), 0)).isEqualTo(LOG);
-        assertThat(clearance.logFor(append(null), LOG, earlier, 0)).isNull();
-        assertThat(clearance.logFor(append(null), LOG, earlier.then(new ServedEnd(new LogId(8), 99)), 0)).isNull();
-        assertThat(clearance.logFor(append(null), LOG, read, SubmissionRules.FRESH_NANOS)).isNull();
+        assertThat(checkCache.logFor(append(null), LOG, read.then(earlier), 0)).isEqualTo(LOG);
+        assertThat(checkCache.logFor(append(null), LOG, earlier, 0)).isNull();
+        assertThat(checkCache.logFor(append(null), LOG, earlier.then(new ServedEnd(new LogId(8), 99)), 0)).isNull();
+        assertThat(checkCache.logFor(append(null), LOG, read, SubmissionRules.FRESH_NANOS)).isNull();
     }
 
     @Test
@@ -492,7 +492,7 @@ class SubmissionMachineTests {
             learner.level = level;
             isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
         }
-        learner.level = Levels.LINKS;
+        learner.level = Levels.STREAMS;
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
     }
 

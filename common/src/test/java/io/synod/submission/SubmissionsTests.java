@@ -104,7 +104,7 @@ class SubmissionsTests {
         public int streamLevel() throws InterruptedException {
             asked.release();
             answers.acquire();
-            return Levels.LINKS;
+            return Levels.STREAMS;
         }
 
         @Override

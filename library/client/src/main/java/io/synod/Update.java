@@ -2,8 +2,8 @@ package io.synod;
 
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.SeenLog;
-import io.synod.internal.read.StreamTurns;
 import io.synod.internal.read.UpdateMachine;
+import io.synod.internal.read.UpdateQueue;
 import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.stream.StreamLimits;
 import java.time.Duration;
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class Update<T> {
 
     /** What the updates of one {@link Synod} share. */
-    record Shared(SeenLog seen, StreamTurns<UpdateMachine.Known<StreamEntry<byte[]>>> turns) {
+    record Shared(SeenLog seen, UpdateQueue<UpdateMachine.Known<StreamEntry<byte[]>>> queue) {
 
         Shared() {
-            this(new SeenLog(), new StreamTurns<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+            this(new SeenLog(), new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
         }
     }
 
@@ -58,14 +58,14 @@ final class Update<T> {
     Optional<Position> run(Function<? super History<T>, Append<? extends T>> decide) {
         long calledNanos = System.nanoTime();
         log.submitAll();
-        try (var turn = log.updates().turns().take(streams)) {
+        try (var permit = log.updates().queue().take(streams)) {
             // Only whole histories are the same for all updates of the streams.
-            var machine = new UpdateMachine<>(needsWhole ? turn.heritage() : null, calledNanos, System.nanoTime());
+            var machine = new UpdateMachine<>(needsWhole ? permit.heritage() : null, calledNanos, System.nanoTime());
             UpdateMachine.Step step = machine.begin();
             while (!(step instanceof UpdateMachine.End)) {
                 step = step instanceof UpdateMachine.Read read ? read(read, machine) : attempt(decide, machine);
             }
-            turn.leave(needsWhole ? machine.known() : null);
+            permit.leave(needsWhole ? machine.known() : null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SynodException("interrupted while updating " + streams + "; nothing is written", e);

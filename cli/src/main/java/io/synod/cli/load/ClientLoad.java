@@ -19,7 +19,7 @@ abstract class ClientLoad implements Role {
     final Client client;
     private final LoadValues values;
     private final boolean[] opened;
-    /** How many values each lane has yet to submit. */
+    /** How many values each producer has yet to submit. */
     private final int[] due;
     private boolean running = true;
     private long unfinished;
@@ -27,8 +27,8 @@ abstract class ClientLoad implements Role {
     ClientLoad(Client client, LoadValues values) {
         this.client = client;
         this.values = values;
-        this.opened = new boolean[client.lanes()];
-        this.due = new int[client.lanes()];
+        this.opened = new boolean[client.producers()];
+        this.due = new int[client.producers()];
     }
 
     /** Submits nothing more. */
@@ -41,25 +41,25 @@ abstract class ClientLoad implements Role {
         return unfinished;
     }
 
-    /** How many lanes have, or had, a session. */
-    final int lanesOpened() {
+    /** How many producers have, or had, a session. */
+    final int producersOpened() {
         int count = 0;
-        for (boolean lane : opened) {
-            count += lane ? 1 : 0;
+        for (boolean producer : opened) {
+            count += producer ? 1 : 0;
         }
         return count;
     }
 
-    /** Notes that a lane has opened a session, and returns whether that is its first. */
-    final boolean noteOpened(int lane) {
-        boolean first = !opened[lane];
-        opened[lane] = true;
+    /** Notes that a producer has opened a session, and returns whether that is its first. */
+    final boolean noteOpened(int producer) {
+        boolean first = !opened[producer];
+        opened[producer] = true;
         return first;
     }
 
-    /** Has a lane submit so many more values. */
-    final void addDue(int lane, int count) {
-        due[lane] += count;
+    /** Has a producer submit so many more values. */
+    final void addDue(int producer, int count) {
+        due[producer] += count;
     }
 
     /** Notes that values have got their outcome. */
@@ -70,11 +70,12 @@ abstract class ClientLoad implements Role {
     /** Submits the values that are due, and returns whether the client took any. */
     final boolean submitDue(long nowNanos) {
         boolean submitted = false;
-        for (int lane = 0; running && lane < due.length; lane++) {
-            if (due[lane] > 0 && client.submit(lane, values.next(lane, due[lane], nowNanos), nowNanos).isTaken()) {
-                values.taken(lane, due[lane]);
-                unfinished += due[lane];
-                due[lane] = 0;
+        for (int producer = 0; running && producer < due.length; producer++) {
+            if (due[producer] > 0
+                    && client.submit(producer, values.next(producer, due[producer], nowNanos), nowNanos).isTaken()) {
+                values.taken(producer, due[producer]);
+                unfinished += due[producer];
+                due[producer] = 0;
                 submitted = true;
             }
         }

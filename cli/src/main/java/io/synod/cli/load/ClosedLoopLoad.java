@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.BiConsumer;
 
 /**
- * A client under load: each of its lanes always has a number of values without an outcome. What a round brought to an
- * end is submitted again in the same round, so the whole window is refilled at once and travels together.
+ * A client under load: each of its producers always has a number of values without an outcome. What a round brought to
+ * an end is submitted again in the same round, so the whole window is refilled at once and travels together.
  */
 public final class ClosedLoopLoad extends ClientLoad {
 
@@ -21,16 +21,16 @@ public final class ClosedLoopLoad extends ClientLoad {
     private final int outstanding;
     private final LoadValues values;
     private final BiConsumer<Integer, SessionId> sessions;
-    /** Stamped values that came back and were not replaced yet, by lane. */
+    /** Stamped values that came back and were not replaced yet, by producer. */
     private final AtomicIntegerArray returned;
 
     /**
      * Makes the load.
      *
-     * @param outstanding how many values each lane has without an outcome, up to what its window and queue hold
+     * @param outstanding how many values each producer has without an outcome, up to what its window and queue hold
      * @param values what is submitted; stamped values are done when they {@link #cameBack}, others when the client's
      *     own learner delivers them
-     * @param sessions told of each session that a lane opens, on the loop's thread
+     * @param sessions told of each session that a producer opens, on the loop's thread
      */
     public ClosedLoopLoad(
             Client client,
@@ -43,19 +43,19 @@ public final class ClosedLoopLoad extends ClientLoad {
         this.outstanding = outstanding;
         this.values = values;
         this.sessions = sessions;
-        this.returned = new AtomicIntegerArray(client.lanes());
+        this.returned = new AtomicIntegerArray(client.producers());
     }
 
-    /** A stamped value of a lane came back; it is replaced in the loop's next round. By any thread. */
-    void cameBack(int lane) {
-        returned.incrementAndGet(lane);
+    /** A stamped value of a producer came back; it is replaced in the loop's next round. By any thread. */
+    void cameBack(int producer) {
+        returned.incrementAndGet(producer);
     }
 
     @Override
     public void onRound(long nowNanos, Effects effects) {
         client.onRound(nowNanos, effects);
-        for (int lane = 0; values.isStamped() && lane < client.lanes(); lane++) {
-            ended(lane, returned.getAndSet(lane, 0));
+        for (int producer = 0; values.isStamped() && producer < client.producers(); producer++) {
+            ended(producer, returned.getAndSet(producer, 0));
         }
         List<Output> outputs = effects.outputs();
         int seen = 0;
@@ -78,32 +78,32 @@ public final class ClosedLoopLoad extends ClientLoad {
             case ClientOutput.Decided decided -> {
                 if (!values.isStamped()) {
                     statistics.decided(decided, roundNanos, System.nanoTime());
-                    ended(decided.lane(), decided.count());
+                    ended(decided.producer(), decided.count());
                 }
             }
             case ClientOutput.Refused refused -> {
                 statistics.refused(refused);
-                ended(refused.lane(), refused.count());
+                ended(refused.producer(), refused.count());
             }
             case ClientOutput.Unknown unknown -> {
                 // A stamped value that never comes back stays unfinished, and is counted as lost in the end.
                 if (!values.isStamped()) {
                     statistics.unknown(unknown);
-                    ended(unknown.lane(), unknown.count());
+                    ended(unknown.producer(), unknown.count());
                 }
             }
             case ClientOutput.SessionOpened session -> {
-                sessions.accept(session.lane(), session.session());
-                if (noteOpened(session.lane())) {
-                    addDue(session.lane(), outstanding);
+                sessions.accept(session.producer(), session.session());
+                if (noteOpened(session.producer())) {
+                    addDue(session.producer(), outstanding);
                 }
             }
             case ClientOutput.SessionLost _ -> {}
         }
     }
 
-    private void ended(int lane, int count) {
-        addDue(lane, count);
+    private void ended(int producer, int count) {
+        addDue(producer, count);
         noteEnded(count);
     }
 }

@@ -32,7 +32,7 @@ public final class DatagramTarget implements LoadTarget {
     private static final Duration WATCH = Duration.ofSeconds(1);
 
     /** What the client node knows of the load at one moment. */
-    private record ClientState(int lanesOpened, long unfinished, long resent, long repeated, int acceptors) {}
+    private record ClientState(int producersOpened, long unfinished, long resent, long repeated, int acceptors) {}
 
     private final LoadOptions options;
     private final ClientSettings settings;
@@ -150,11 +150,11 @@ public final class DatagramTarget implements LoadTarget {
     private void awaitOpen(LoadGenerator load, Supplier<ClientState> asking) throws InterruptedException {
         long deadline = System.nanoTime() + OPEN_NANOS_MAX;
         ClientState now = asking.get();
-        while (now.lanesOpened < options.clients && !load.awaitOver(POLL)) {
+        while (now.producersOpened < options.clients && !load.awaitOver(POLL)) {
             if (System.nanoTime() - deadline > 0) {
                 throw new CommandFailure(
                         ExitStatus.UNREACHABLE,
-                        "the cluster opened " + now.lanesOpened + " of " + options.clients + " sessions in "
+                        "the cluster opened " + now.producersOpened + " of " + options.clients + " sessions in "
                                 + TimeUnit.NANOSECONDS.toSeconds(OPEN_NANOS_MAX) + " s; " + now.acceptors + " of "
                                 + cluster.addresses().layout().acceptors() + " acceptors answer");
             }
@@ -181,7 +181,7 @@ public final class DatagramTarget implements LoadTarget {
                 for (var acceptor : view.learner().acceptors()) {
                     acceptors += acceptor.registered() ? 1 : 0;
                 }
-                return new ClientState(role.lanesOpened(), role.unfinished(), view.counts().resent(),
+                return new ClientState(role.producersOpened(), role.unfinished(), view.counts().resent(),
                         view.counts().repeated(), acceptors);
             }, CALL_NANOS_MAX);
         } catch (LoopUnavailableException e) {

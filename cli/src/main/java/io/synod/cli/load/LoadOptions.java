@@ -58,7 +58,7 @@ final class LoadOptions {
         long bytes = (long) outstanding * Math.max(1, valueBytes);
         return cluster.clientSettings()
                 .withProposer(proposer)
-                .withLanes(clients)
+                .withProducers(clients)
                 .withWindow(outstanding, WINDOW_BYTES_MAX)
                 .withQueue(outstanding, bytes)
                 .withDeadlineNanos(DEADLINE_NANOS)

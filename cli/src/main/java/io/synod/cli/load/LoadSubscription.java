@@ -23,7 +23,7 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
     private final ServiceCalls calls;
     private final LoadStatistics statistics;
     private final Consumer<CommandFailure> failures;
-    private final Map<Integer, ReaderThread> readersByLane = new ConcurrentHashMap<>();
+    private final Map<Integer, ReaderThread> readersByProducer = new ConcurrentHashMap<>();
     private volatile @Nullable ClosedLoopLoad load;
     private volatile @Nullable EventLoop loop;
 
@@ -49,15 +49,15 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
     }
 
     /**
-     * Reads the values of the session that a lane has opened, in place of the lane's former one. The loop's thread
-     * calls it.
+     * Reads the values of the session that a producer has opened, in place of the producer's former one. The loop's
+     * thread calls it.
      */
-    void opened(int lane, SessionId session) {
+    void opened(int producer, SessionId session) {
         if (learner == null) {
             return;
         }
         ReaderThread former =
-                readersByLane.put(lane,
+                readersByProducer.put(producer,
                         new ReaderThread(learner, calls, String.valueOf(session.instance()), session, this));
         if (former != null) {
             former.close();
@@ -72,7 +72,7 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
         }
         LoadValues.Stamp stamp = LoadValues.Stamp.read(value);
         if (statistics.cameBack(stamp, System.nanoTime())) {
-            target.cameBack(stamp.lane());
+            target.cameBack(stamp.producer());
         }
     }
 
@@ -92,6 +92,6 @@ final class LoadSubscription implements ReaderThread.Sink, AutoCloseable {
 
     @Override
     public void close() {
-        readersByLane.values().forEach(ReaderThread::close);
+        readersByProducer.values().forEach(ReaderThread::close);
     }
 }

@@ -12,27 +12,27 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** A client under a fixed rate. Its lanes take turns at submitting the values that the generator offers. */
+/** A client under a fixed rate. Its producers take turns at submitting the values that the generator offers. */
 final class OpenLoopLoad extends ClientLoad {
 
     private final LoadGenerator load;
     private final int outstanding;
     private final Queue<long[]> offered = new ConcurrentLinkedQueue<>();
-    /** For each lane, when each of its values without an outcome was due, in the order of their serials. */
-    private final List<ArrayDeque<Long>> dueNanosByLane;
-    private int lastLane;
+    /** For each producer, when each of its values without an outcome was due, in the order of their serials. */
+    private final List<ArrayDeque<Long>> dueNanosByProducer;
+    private int lastProducer;
 
     /**
      * Makes the load.
      *
-     * @param outstanding how many values each lane may have without an outcome; the generator's window must not be
-     *     larger than those of all lanes together
+     * @param outstanding how many values each producer may have without an outcome; the generator's window must not be
+     *     larger than those of all producers together
      */
     OpenLoopLoad(Client client, LoadGenerator load, int outstanding, LoadValues values) {
         super(client, values);
         this.load = load;
         this.outstanding = outstanding;
-        this.dueNanosByLane = Stream.generate(ArrayDeque<Long>::new).limit(client.lanes()).toList();
+        this.dueNanosByProducer = Stream.generate(ArrayDeque<Long>::new).limit(client.producers()).toList();
     }
 
     /** Takes values for the loop's next round, by the times at which they were due. Any thread may call this. */
@@ -45,10 +45,10 @@ final class OpenLoopLoad extends ClientLoad {
         for (long[] batch = offered.poll(); batch != null; batch = offered.poll()) {
             for (long dueNanos : batch) {
                 do {
-                    lastLane = (lastLane + 1) % dueNanosByLane.size();
-                } while (dueNanosByLane.get(lastLane).size() == outstanding);
-                dueNanosByLane.get(lastLane).add(dueNanos);
-                addDue(lastLane, 1);
+                    lastProducer = (lastProducer + 1) % dueNanosByProducer.size();
+                } while (dueNanosByProducer.get(lastProducer).size() == outstanding);
+                dueNanosByProducer.get(lastProducer).add(dueNanos);
+                addDue(lastProducer, 1);
             }
         }
         var _ = submitDue(nowNanos);
@@ -61,10 +61,10 @@ final class OpenLoopLoad extends ClientLoad {
     }
 
     private void onOutcome(ClientOutput outcome) {
-        ArrayDeque<Long> dueNanos = dueNanosByLane.get(outcome.lane());
+        ArrayDeque<Long> dueNanos = dueNanosByProducer.get(outcome.producer());
         switch (outcome) {
             case ClientOutput.Decided decided -> {
-                int fresh = load.statistics().check(decided.lane(), decided.firstSerial(), decided.count());
+                int fresh = load.statistics().check(decided.producer(), decided.firstSerial(), decided.count());
                 noteEnded(fresh);
                 for (int i = 0; i < fresh; i++) {
                     load.done(1, dueNanos.remove());
@@ -72,7 +72,7 @@ final class OpenLoopLoad extends ClientLoad {
             }
             case ClientOutput.Refused refused -> undelivered(dueNanos, load.statistics().refused(refused));
             case ClientOutput.Unknown unknown -> undelivered(dueNanos, load.statistics().unknown(unknown));
-            case ClientOutput.SessionOpened session -> noteOpened(session.lane());
+            case ClientOutput.SessionOpened session -> noteOpened(session.producer());
             case ClientOutput.SessionLost _ -> {}
         }
     }

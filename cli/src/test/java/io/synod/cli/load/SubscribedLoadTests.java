@@ -20,7 +20,7 @@ class SubscribedLoadTests {
     }
 
     @Test
-    void eachValueSaysItsLaneItsSequenceAndWhenItWasSubmitted() {
+    void eachValueSaysItsProducerItsSequenceAndWhenItWasSubmitted() {
         LoadValues values = new LoadValues(20, true, 2, 10);
         List<Bytes> first = values.next(1, 2, 500);
         assertThat(first).extracting(SubscribedLoadTests::stampOf)

@@ -41,7 +41,7 @@ class AnswerReaderTests {
         assertThat(view.noted()).containsExactly(new StorageId(1, 0xab));
         assertThat(view.logId()).isEqualTo(new LogId(-7));
         assertThat(view.leader()).isEqualTo(new Ballot(3, 1, -1));
-        assertThat(read("{'session':'7/2'}", ClientView.LaneView.class).session()).isEqualTo(new SessionId(7, 2));
+        assertThat(read("{'session':'7/2'}", ClientView.ProducerView.class).session()).isEqualTo(new SessionId(7, 2));
         assertThat(read("{'storageId':'unknown'}", AcceptorView.class).storageId()).isEqualTo(StorageId.UNKNOWN);
     }
 

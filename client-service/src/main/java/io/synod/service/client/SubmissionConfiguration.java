@@ -63,7 +63,7 @@ public class SubmissionConfiguration {
     SubmitHandlers submitHandlers(Submissions submissions, ClientSettings settings, ByteBudget budget,
             JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new SubmitHandlers(submissions::submitInTurn, submissions, settings.valueBytesMax(), budget, wait,
+        return new SubmitHandlers(submissions::submitInBatch, submissions, settings.valueBytesMax(), budget, wait,
                 mapper);
     }
 

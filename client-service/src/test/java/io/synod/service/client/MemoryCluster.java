@@ -60,7 +60,7 @@ public final class MemoryCluster implements AutoCloseable {
 
     public MemoryCluster() {
         replicaLoop = loop(host, NodeType.REPLICA, 11, this::note, List.of(
-                new Acceptor(AcceptorSettings.of(0, LAYOUT, QUORUMS).withFormingLevel(Levels.LINKS),
+                new Acceptor(AcceptorSettings.of(0, LAYOUT, QUORUMS).withFormingLevel(Levels.STREAMS),
                         new AcceptorReplay(new StorageId(1, 7)).recovery(), new SplittableRandom(2)),
                 new Proposer(ProposerSettings.of(0, LAYOUT, QUORUMS), 11, new SplittableRandom(3)),
                 new Learner(LearnerSettings.of(0, LAYOUT, QUORUMS), LearnerRecovery.empty(new StorageId(1, 8)),
@@ -104,7 +104,7 @@ public final class MemoryCluster implements AutoCloseable {
     private final class OneStream implements StreamCalls {
         @Override
         public int streamLevel() {
-            return Levels.LINKS;
+            return Levels.STREAMS;
         }
 
         @Override

@@ -1,8 +1,8 @@
 package io.synod.client.pacing;
 
 /**
- * The resend timer of a lane. {@link ResendTimeout} computes its duration from the measured round trip and the number
- * of timeouts in a row.
+ * The resend timer of a producer. {@link ResendTimeout} computes its duration from the measured round trip and the
+ * number of timeouts in a row.
  */
 public final class ResendTimer {
 
@@ -42,8 +42,8 @@ public final class ResendTimer {
     }
 
     /**
-     * Records that one of the lane's entries was delivered. The count of timeouts is reset, and the timer restarts if
-     * other entries are still in flight.
+     * Records that one of the producer's entries was delivered. The count of timeouts is reset, and the timer restarts
+     * if other entries are still in flight.
      */
     public void progress(boolean moreOnTheWay, long nowNanos) {
         timeouts = 0;

@@ -3,8 +3,8 @@ package io.synod.client.pacing;
 import java.util.random.RandomGenerator;
 
 /**
- * Limits how many values of a lane may be in flight, by additive increase and multiplicative decrease (Chiu and Jain,
- * 1989). It also pauses sending after a refusal, for a time that grows while refusals continue.
+ * Limits how many values of a producer may be in flight, by additive increase and multiplicative decrease (Chiu and
+ * Jain, 1989). It also pauses sending after a refusal, for a time that grows while refusals continue.
  */
 public final class SendWindow {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the id of the proposer that leads, as far as the client knows; -1 if it knows no leader
  * @param roundTripNanos the smoothed time from a send to its delivery, in nanoseconds; 0 if not measured yet
  * @param resendNanos how long the client waits before a resend, in nanoseconds
- * @param lanes the state of each lane and of its session
+ * @param lanes the state of each producer and of its session; the name is that of the released JSON
  * @param counts the client's counters
  * @param learner the state of the learner inside the client
  */
@@ -24,7 +24,7 @@ public record ClientView(
         int leader,
         long roundTripNanos,
         long resendNanos,
-        List<LaneView> lanes,
+        List<ProducerView> lanes,
         ClientStats counts,
         LearnerView learner) {
 
@@ -33,7 +33,7 @@ public record ClientView(
     }
 
     /**
-     * The state of one lane: its session, and the values that are not delivered yet.
+     * The state of one producer: its session, and the values that are not delivered yet.
      *
      * @param state the state of the session
      * @param session the session, or null if none is open
@@ -41,5 +41,5 @@ public record ClientView(
      * @param sent values that were sent and not delivered
      * @param sendWindow how many values may be in flight at once
      */
-    public record LaneView(String state, @Nullable SessionId session, int waiting, int sent, int sendWindow) {}
+    public record ProducerView(String state, @Nullable SessionId session, int waiting, int sent, int sendWindow) {}
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The client does not know which idempotency keys were used. So a value with a key that comes out of this class may
  * be a duplicate. The output means only that the value and all earlier values of its session are decided.
  */
-public final class ClientSessions implements OpenSessions.Turns {
+public final class ClientSessions implements OpenSessions.Listener {
 
     /**
      * Determines when a client renews a session to protect it from eviction. A full table evicts a session only to open

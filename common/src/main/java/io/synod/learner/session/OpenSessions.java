@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenSessions<S extends Session> {
 
     /** Receives what becomes of the values of a block. */
-    interface Turns {
+    interface Listener {
 
         /**
          * Takes values that are next in their session.
@@ -76,7 +76,7 @@ public final class OpenSessions<S extends Session> {
             ? Long.compare(one.bufferedSince, other.bufferedSince) : one.id.compareTo(other.id);
 
     private final LearnerRules rules;
-    private final Turns turns;
+    private final Listener listener;
     private final LinkedHashMap<SessionId, S> sessions = new LinkedHashMap<>();
     private final LinkedHashMap<Nonce, S> byNonce = new LinkedHashMap<>();
     private final TreeSet<S> byIdleness = new TreeSet<>(LONGEST_IDLE);
@@ -90,9 +90,9 @@ public final class OpenSessions<S extends Session> {
     private long bufferedCost;
     private long instance;
 
-    OpenSessions(LearnerRules rules, Turns turns) {
+    OpenSessions(LearnerRules rules, Listener listener) {
         this.rules = rules;
-        this.turns = turns;
+        this.listener = listener;
     }
 
     Counters counters() {
@@ -207,7 +207,7 @@ public final class OpenSessions<S extends Session> {
         } else {
             int known = (int) Math.max(0, firstNew - values.firstNumber());
             counters.duplicates += known;
-            turns.deliver(ValueBlocks.cut(values, known, values.count()), key);
+            listener.deliver(ValueBlocks.cut(values, known, values.count()), key);
             session.next = Math.max(next, values.endNumber());
             deliverBuffered(session);
         }
@@ -250,7 +250,7 @@ public final class OpenSessions<S extends Session> {
         session.buffer(new Session.Buffered(
                 new LogEntry.Values(session.id, values.firstNumber(), values.count(), copy), key));
         bufferedCost += session.bufferedCost() - before;
-        turns.buffered(values);
+        listener.buffered(values);
     }
 
     /**
@@ -276,7 +276,7 @@ public final class OpenSessions<S extends Session> {
             int known = (int) Math.min(values.count(), session.next - values.firstNumber());
             counters.duplicates += known;
             if (known < values.count()) {
-                turns.deliver(ValueBlocks.cut(values, known, values.count()), first.key());
+                listener.deliver(ValueBlocks.cut(values, known, values.count()), first.key());
                 session.next = values.endNumber();
             }
         }

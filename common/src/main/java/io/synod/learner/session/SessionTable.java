@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * delivered (rule S8). The table depends only on the log. It is specified in {@code docs/protocol/sessions.md} and
  * {@code docs/protocol/streams.md}. A client has {@link ClientSessions} instead.
  */
-public final class SessionTable implements OpenSessions.Turns {
+public final class SessionTable implements OpenSessions.Listener {
 
-    /** The turn of a value with a key, whether or not it has delivered anything. */
-    public record KeyedTurn(SessionId session, long number, Digest key) {}
+    /** A value with a key that was next in its session, whether or not it has delivered anything. */
+    public record AppliedKey(SessionId session, long number, Digest key) {}
 
     private record Numbered(SessionId session, long number) {}
 
@@ -55,7 +55,7 @@ public final class SessionTable implements OpenSessions.Turns {
     private long instance;
     private int index;
     private List<ValueRun> runs = List.of();
-    private final List<KeyedTurn> keyedTurns = new ArrayList<>();
+    private final List<AppliedKey> appliedKeys = new ArrayList<>();
     private LateCopy lateCopy = LateCopy.NONE;
 
     private SessionTable(SessionLimits limits, RememberedKeys keys, LearnerRules rules) {
@@ -113,9 +113,9 @@ public final class SessionTable implements OpenSessions.Turns {
         return verdicts;
     }
 
-    /** The turns of values with keys in the most recently applied instance. */
-    public List<KeyedTurn> keyedTurns() {
-        return keyedTurns;
+    /** The keys that were used in the most recently applied instance. */
+    public List<AppliedKey> appliedKeys() {
+        return appliedKeys;
     }
 
     /** The open sessions, in the order in which they were opened. */
@@ -193,7 +193,7 @@ public final class SessionTable implements OpenSessions.Turns {
         applied = batch;
         index = 0;
         runs = List.of();
-        keyedTurns.clear();
+        appliedKeys.clear();
         lateCopy = LateCopy.NONE;
         sessions.begin(instance, limits, true);
         keys.expire(instance, limits);
@@ -276,7 +276,7 @@ public final class SessionTable implements OpenSessions.Turns {
     @Override
     public void deliver(LogEntry.Values values, @Nullable EntryKey key) {
         if (key != null) {
-            keyedTurns.add(new KeyedTurn(values.session(), values.firstNumber(), key.digest()));
+            appliedKeys.add(new AppliedKey(values.session(), values.firstNumber(), key.digest()));
         }
         AtomicAppend append = appendIn(values, key);
         if (append != null && key != null) {
@@ -307,7 +307,7 @@ public final class SessionTable implements OpenSessions.Turns {
      * null below protocol level 3.
      */
     private @Nullable AtomicAppend appendIn(LogEntry.Values values, @Nullable EntryKey key) {
-        return key == null || level < Levels.LINKS ? null : AtomicAppend.read(onlyValueOf(values));
+        return key == null || level < Levels.STREAMS ? null : AtomicAppend.read(onlyValueOf(values));
     }
 
     /**

@@ -366,7 +366,7 @@ public final class Leadership {
             retention = null;
         }
         while (!queue.isEmpty() && pipeline.next() > fillFirst) {
-            if (level >= Levels.LINKS && rules.waitsForTime(clock.awaitedUntilNanos(), nowNanos)) {
+            if (level >= Levels.TIMESTAMPS && rules.waitsForTime(clock.awaitedUntilNanos(), nowNanos)) {
                 batchDueNanos = clock.awaitedUntilNanos();
                 break;
             }
@@ -389,7 +389,7 @@ public final class Leadership {
 
     /** Returns the stamp of the next batch. Copies of version 0.3.0 would misread the mark of an unknown time. */
     private long stamp(long nowNanos) {
-        long millis = level >= Levels.LINKS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE;
+        long millis = level >= Levels.TIMESTAMPS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE;
         return millis == LogEntry.Timestamp.NONE && level >= Levels.BOUND ? LogEntry.Timestamp.UNKNOWN : millis;
     }
 

@@ -84,7 +84,7 @@ public final class DatagramWriter {
     public void limit(int datagramBytes) {
         bytesMax = datagramBytes;
         // Padding is up to ten bytes short at level 2. No datagram may be longer than the one that has tested its size.
-        int unusedBytes = level < Levels.LINKS ? DatagramLayout.LOG_FRAME_BYTES : 0;
+        int unusedBytes = level < Levels.EXACT_PADDING ? DatagramLayout.LOG_FRAME_BYTES : 0;
         buffer.limit(Math.max(buffer.position(), datagramBytes - DatagramLayout.CHECK_BYTES_MAX - unusedBytes));
     }
 
@@ -100,7 +100,7 @@ public final class DatagramWriter {
     /** Makes the datagram at least as long as any other of this limit, with frames that every receiver ignores. */
     public void pad() {
         buffer.limit(bytesMax - DatagramLayout.CHECK_BYTES_MAX);
-        if (level >= Levels.LINKS) {
+        if (level >= Levels.EXACT_PADDING) {
             int bodyBytes = buffer.remaining() - DatagramLayout.FRAME_BYTES;
             buffer.put((byte) PADDING_CODE).putShort((short) bodyBytes).put(new byte[bodyBytes]);
             return;

@@ -157,7 +157,7 @@ final class MessageDecoder {
     /** Reads the contents flag, which is 0 for votes only, 1 for batches, or {@link Codes#ENVELOPES}. */
     private static int contents(int level, WireReader in) {
         int code = in.getUnsignedByte();
-        in.require(code <= (level >= Levels.LINKS ? Codes.ENVELOPES : 1));
+        in.require(code <= (level >= Levels.ENVELOPES ? Codes.ENVELOPES : 1));
         return code;
     }
 

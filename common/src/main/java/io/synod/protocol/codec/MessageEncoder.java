@@ -248,11 +248,11 @@ final class MessageEncoder {
 
     /**
      * Encodes whether a learner asks for votes only, for whole batches, or for envelopes (batches without the bytes of
-     * their values). Levels below {@link Levels#LINKS} have no envelopes, so at those levels the learner asks for whole
-     * batches instead.
+     * their values). Levels below {@link Levels#ENVELOPES} have no envelopes, so at those levels the learner asks for
+     * whole batches instead.
      */
     private static byte wish(boolean values, boolean envelopes, int level) {
-        return values && envelopes && level >= Levels.LINKS ? Codes.ENVELOPES : Codes.of(values);
+        return values && envelopes && level >= Levels.ENVELOPES ? Codes.ENVELOPES : Codes.of(values);
     }
 
     private static void acceptorState(AcceptorBeacon state, WireWriter out) {

@@ -139,7 +139,7 @@ public enum MessageType {
      * {@link OwnSessions} and {@link ClockReading}.
      */
     static boolean isRetired(int code, int level) {
-        return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.LINKS || ofCode(code) == null);
+        return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.REUSED_CODES || ofCode(code) == null);
     }
 
     /**

@@ -26,7 +26,7 @@ public final class BatchOutline {
     /** Reads the entries of a batch, but not the values in them. The batch may be malformed. */
     public BatchOutline(Bytes batch) {
         this.batch = batch;
-        EntryReader reader = new EntryReader(batch, Levels.LINKS);
+        EntryReader reader = new EntryReader(batch, Levels.ENVELOPES);
         int start = 0;
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             if (entry instanceof LogEntry.Values values) {

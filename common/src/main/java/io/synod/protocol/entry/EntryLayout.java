@@ -29,8 +29,8 @@ final class EntryLayout {
     static final int KIND_OTHER_SESSIONS = 122;
 
     /**
-     * The code of a timestamp entry. From protocol level {@link io.synod.protocol.Levels#LINKS} on, a batch ends with
-     * this entry.
+     * The code of a timestamp entry. From protocol level {@link io.synod.protocol.Levels#TIMESTAMPS} on, a batch ends
+     * with this entry.
      */
     static final int KIND_TIMESTAMP = 123;
 
@@ -42,8 +42,8 @@ final class EntryLayout {
 
     static final int KIND_KEYED_ENVELOPE = 125;
     /**
-     * The code of a {@link LogEntry.LevelMark} entry. Levels below {@link io.synod.protocol.Levels#LINKS} do not have
-     * this kind.
+     * The code of a {@link LogEntry.LevelMark} entry. Levels below {@link io.synod.protocol.Levels#LEVEL_MARKS} do not
+     * have this kind.
      */
     static final int KIND_LEVEL_MARK = 126;
 

@@ -119,8 +119,9 @@ public final class EntryReader {
             case EntryLayout.KIND_RETENTION ->
                     level >= Levels.RETENTION ? LogEntry.RetentionChange.of(Bytes.read(in, length)) : null;
             case EntryLayout.KIND_TIMESTAMP ->
-                    length == Long.BYTES && level >= Levels.LINKS ? new LogEntry.Timestamp(in.getLong()) : null;
-            case EntryLayout.KIND_LEVEL_MARK -> length == 0 && level >= Levels.LINKS ? new LogEntry.LevelMark() : null;
+                    length == Long.BYTES && level >= Levels.TIMESTAMPS ? new LogEntry.Timestamp(in.getLong()) : null;
+            case EntryLayout.KIND_LEVEL_MARK ->
+                    length == 0 && level >= Levels.LEVEL_MARKS ? new LogEntry.LevelMark() : null;
             case EntryLayout.KIND_ENVELOPE, EntryLayout.KIND_KEYED_ENVELOPE -> envelope(kind, length);
             case EntryLayout.KIND_OTHER_SESSIONS -> otherSessions(length);
             default -> null;

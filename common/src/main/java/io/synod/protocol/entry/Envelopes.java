@@ -35,7 +35,7 @@ public final class Envelopes {
         if (batch.length() < BATCH_BYTES_MIN) {
             return null;
         }
-        EntryReader reader = new EntryReader(batch, Levels.LINKS);
+        EntryReader reader = new EntryReader(batch, Levels.ENVELOPES);
         EntryWriter writer = writeAll(batch, reader);
         return reader.isMalformed() || writer.length() > batch.length() / 2 ? null : writer.take();
     }
@@ -81,7 +81,7 @@ public final class Envelopes {
      * client cannot learn the outcomes of its values from these envelopes.
      */
     public static boolean hideAny(Bytes envelopes, List<SessionId> own) {
-        EntryReader reader = new EntryReader(envelopes, Levels.LINKS, true);
+        EntryReader reader = new EntryReader(envelopes, Levels.ENVELOPES, true);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
             if (entry instanceof LogEntry.OtherSessions others && !Collections.disjoint(others.sessions(), own)) {
                 return true;

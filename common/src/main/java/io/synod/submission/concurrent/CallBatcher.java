@@ -10,20 +10,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the commands and queries of many threads into batches, called <em>turns</em>, and sends one turn at a time. A
- * turn serves either all waiting commands or all waiting queries. The queries share a single request to the cluster,
+ * Groups the commands and queries of many threads into batches, and sends one batch at a time. A
+ * batch serves either all waiting commands or all waiting queries. The queries share a single request to the cluster,
  * called the <em>question</em>.
  *
- * <p>Threads often call again as soon as they get their outcomes. Their next commands then join the same turn, and
- * share an instance of the log. Without turns, each command would be sent by itself, and queries would always wait for
- * the commands of other threads.
+ * <p>Threads often call again as soon as they get their outcomes. Their next commands then join the same batch, and
+ * share an instance of the log. Without batches, each command would be sent by itself, and queries would always wait
+ * for the commands of other threads.
  *
- * <p>Gathering the calls of a turn costs thread switches. So while only one thread calls {@link #ask} and
+ * <p>Gathering the calls of a batch costs thread switches. So while only one thread calls {@link #ask} and
  * {@link #call}, the batcher does not wait for further callers. A batcher {@linkplain #ofCommands of commands} always
  * gathers.
  *
- * <p>A call that arrives during a turn waits for a later turn. So a query is always served by a question that was asked
- * after the query began. Thread-safe.
+ * <p>A call that arrives during a batch waits for a later batch. So a query is always served by a question that was
+ * asked after the query began. Thread-safe.
  */
 public final class CallBatcher<V> {
 
@@ -34,23 +34,23 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * The longest time for which one turn may delay the next. Without this limit, commands that are waiting for a
+     * The longest time for which one batch may delay the next. Without this limit, commands that are waiting for a
      * leader would hold up queries, which need no leader.
      */
-    private static final long TURN_MILLIS_MAX = 10;
+    private static final long BATCH_MILLIS_MAX = 10;
 
     /** A thread counts as the only caller once it has made this many calls in a row. */
     static final int LONE_CALLS = 8;
 
-    /** One batch of calls. The future completes when the next batch (turn) may begin. */
-    private static final class Turn extends CompletableFuture<Void> {
-        /** How many calls of this turn have no outcome yet; 0 in a turn that only gathers arriving calls. */
+    /** One batch of calls. The future completes when the next batch may begin. */
+    private static final class Batch extends CompletableFuture<Void> {
+        /** How many calls of this batch have no outcome yet; 0 in a batch that only gathers arriving calls. */
         private final AtomicInteger calls;
         private final boolean isGathering;
-        /** Whether the thread that began this turn has handed over all its calls. */
+        /** Whether the thread that began this batch has handed over all its calls. */
         private volatile boolean isSent;
 
-        Turn(int calls) {
+        Batch(int calls) {
             this.calls = new AtomicInteger(calls);
             this.isGathering = calls == 0;
         }
@@ -64,7 +64,7 @@ public final class CallBatcher<V> {
     private final boolean callersWait;
     private List<Command> commands = new ArrayList<>();
     private @Nullable CompletableFuture<V> answer;
-    private @Nullable Turn current;
+    private @Nullable Batch current;
     private boolean asked;
     private long lastCallerId;
     private int callsInARow;
@@ -72,14 +72,14 @@ public final class CallBatcher<V> {
 
     /**
      * @param question sends the one request that serves all waiting queries; it must not block
-     * @param flush is run after the commands of each turn, and before any command of the next turn
+     * @param flush is run after the commands of each batch, and before any command of the next batch
      */
     public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush) {
-        this(question, flush, TURN_MILLIS_MAX);
+        this(question, flush, BATCH_MILLIS_MAX);
     }
 
-    CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long turnMillisMax) {
-        this(question, flush, new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax)), true, Workers.BRIEF);
+    CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long batchMillisMax) {
+        this(question, flush, new Timeouts(TimeUnit.MILLISECONDS.toNanos(batchMillisMax)), true, Workers.BRIEF);
     }
 
     public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, Timeouts timeouts, boolean callersWait,
@@ -96,11 +96,11 @@ public final class CallBatcher<V> {
      * this batcher gathers calls even if they all come from that thread. It uses virtual threads, so it is for
      * services only.
      *
-     * @param turnMillisMax the longest time, in milliseconds, for which an unfinished turn delays the next turn
+     * @param batchMillisMax the longest time, in milliseconds, for which an unfinished batch delays the next batch
      */
-    public static CallBatcher<Void> ofCommands(Runnable flush, long turnMillisMax) {
+    public static CallBatcher<Void> ofCommands(Runnable flush, long batchMillisMax) {
         return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush,
-                new Timeouts(TimeUnit.MILLISECONDS.toNanos(turnMillisMax)), false, Thread::startVirtualThread);
+                new Timeouts(TimeUnit.MILLISECONDS.toNanos(batchMillisMax)), false, Thread::startVirtualThread);
     }
 
     /**
@@ -109,7 +109,7 @@ public final class CallBatcher<V> {
      */
     public CompletableFuture<V> ask() {
         CompletableFuture<V> own;
-        Turn gathering;
+        Batch gathering;
         synchronized (this) {
             noteCaller(true);
             own = answer;
@@ -123,29 +123,29 @@ public final class CallBatcher<V> {
         return own;
     }
 
-    /** Submits a command in the next turn, either on this thread now or on another thread later. */
+    /** Submits a command in the next batch, either on this thread now or on another thread later. */
     public void call(Command command) {
         begin(add(command, callersWait));
     }
 
     /**
      * Like {@link #call}, but leaves the submitting to another thread, so that the caller can add more commands to the
-     * same turn.
+     * same batch.
      */
     public void callSoon(Command command) {
-        Turn gathering = add(command, false);
+        Batch gathering = add(command, false);
         if (gathering != null) {
             otherThread.execute(() -> begin(gathering));
         }
     }
 
-    private synchronized @Nullable Turn add(Command command, boolean waits) {
+    private synchronized @Nullable Batch add(Command command, boolean waits) {
         noteCaller(waits);
         commands.add(command);
         return gather();
     }
 
-    /** @param mayBeAlone false if the thread is expected to add further calls, which can share the turn */
+    /** @param mayBeAlone false if the thread is expected to add further calls, which can share the batch */
     private void noteCaller(boolean mayBeAlone) {
         long id = Thread.currentThread().threadId();
         callsInARow = mayBeAlone && id == lastCallerId ? Math.min(callsInARow + 1, LONE_CALLS) : 1;
@@ -154,23 +154,23 @@ public final class CallBatcher<V> {
     }
 
     /**
-     * Returns the gathering turn, and starts one if no turn is in progress. A gathering turn sends nothing; it only
-     * lets calls accumulate until {@link #begin} ends it. Returns null if a turn with calls is in progress.
+     * Returns the gathering batch, and starts one if no batch is in progress. A gathering batch sends nothing; it only
+     * lets calls accumulate until {@link #begin} ends it. Returns null if a batch with calls is in progress.
      */
-    private @Nullable Turn gather() {
+    private @Nullable Batch gather() {
         if (current == null) {
-            current = new Turn(0);
+            current = new Batch(0);
         }
         return current.isGathering ? current : null;
     }
 
     /**
-     * Ends the gathering turn, if one is given, and sends the accumulated calls. If there are other callers, the thread
-     * yields first, so that the callers who just got their outcomes can add their next calls. If several threads yield
-     * here, the first to resume ends the turn.
+     * Ends the gathering batch, if one is given, and sends the accumulated calls. If there are other callers, the
+     * thread yields first, so that the callers who just got their outcomes can add their next calls. If several threads
+     * yield here, the first to resume ends the batch.
      */
-    @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many calls share a turn
-    private void begin(@Nullable Turn gathering) {
+    @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many calls share a batch
+    private void begin(@Nullable Batch gathering) {
         if (gathering != null) {
             if (!hasLoneCaller) {
                 Thread.yield();
@@ -179,10 +179,10 @@ public final class CallBatcher<V> {
         }
     }
 
-    private void next(Turn over) {
+    private void next(Batch over) {
         List<Command> called = List.of();
         CompletableFuture<V> own = null;
-        Turn turn;
+        Batch batch;
         synchronized (this) {
             if (current != over) {
                 return;
@@ -198,31 +198,31 @@ public final class CallBatcher<V> {
                 called = commands;
                 commands = new ArrayList<>();
             }
-            turn = new Turn(Math.max(1, called.size()));
-            current = turn;
+            batch = new Batch(Math.max(1, called.size()));
+            current = batch;
         }
         try {
             if (own == null) {
-                called.forEach(command -> command.submit(() -> ended(turn)));
+                called.forEach(command -> command.submit(() -> ended(batch)));
                 flush.run();
             } else {
-                ask(own, turn);
+                ask(own, batch);
             }
         } finally {
-            var unused = timeouts.limit(turn).whenComplete((none, late) -> {
-                // If another thread has ended the turn already, this code runs on the sender's stack, which must not
-                // grow with each turn.
-                if (!turn.isSent && isAnyWaiting()) {
-                    otherThread.execute(() -> next(turn));
+            var unused = timeouts.limit(batch).whenComplete((none, late) -> {
+                // If another thread has ended the batch already, this code runs on the sender's stack, which must not
+                // grow with each batch.
+                if (!batch.isSent && isAnyWaiting()) {
+                    otherThread.execute(() -> next(batch));
                 } else {
-                    next(turn);
+                    next(batch);
                 }
             });
-            turn.isSent = true;
+            batch.isSent = true;
         }
     }
 
-    private void ask(CompletableFuture<V> own, Turn turn) {
+    private void ask(CompletableFuture<V> own, Batch batch) {
         CompletableFuture<V> asking;
         try {
             asking = question.get();
@@ -235,22 +235,22 @@ public final class CallBatcher<V> {
             } else {
                 own.completeExceptionally(failure);
             }
-            ended(turn);
+            ended(batch);
         });
     }
 
-    private void ended(Turn turn) {
-        if (turn.calls.decrementAndGet() > 0) {
+    private void ended(Batch batch) {
+        if (batch.calls.decrementAndGet() > 0) {
             return;
         }
-        // A turn that ends while it is being sent must not begin the next turn on the same stack. Calls that keep
+        // A batch that ends while it is being sent must not begin the next batch on the same stack. Calls that keep
         // failing at once would overflow that stack.
-        if (!(hasLoneCaller && turn.isSent) && isAnyWaiting()) {
-            // Give the callers who just got their outcomes time to join the next turn. To do so, end this turn on
+        if (!(hasLoneCaller && batch.isSent) && isAnyWaiting()) {
+            // Give the callers who just got their outcomes time to join the next batch. To do so, end this batch on
             // another thread, which is scheduled after those callers.
-            otherThread.execute(() -> turn.complete(null));
+            otherThread.execute(() -> batch.complete(null));
         } else {
-            turn.complete(null);
+            batch.complete(null);
         }
     }
 

@@ -44,9 +44,9 @@ class BatchOutlineTests {
         SessionId beside = new SessionId(OTHER.instance(), 1);
         Bytes summary = envelopes(valuesOf(last, beside, OTHER));
 
-        assertThat(new EntryReader(summary, Levels.LINKS, true).next())
+        assertThat(new EntryReader(summary, Levels.ENVELOPES, true).next())
                 .isEqualTo(new LogEntry.OtherSessions(List.of(OTHER, beside, last), 3, 3 * 68));
-        assertThat(new EntryReader(summary, Levels.LINKS).next()).isNull();
+        assertThat(new EntryReader(summary, Levels.ENVELOPES).next()).isNull();
     }
 
     @Test
@@ -71,7 +71,7 @@ class BatchOutlineTests {
             for (int flips = random.nextInt(1, 4); flips > 0; flips--) {
                 bytes[random.nextInt(1, bytes.length)] = (byte) random.nextInt();
             }
-            EntryReader reader = new EntryReader(Bytes.wrap(bytes), Levels.LINKS, true);
+            EntryReader reader = new EntryReader(Bytes.wrap(bytes), Levels.ENVELOPES, true);
             if (reader.next() instanceof LogEntry.OtherSessions others) {
                 assertThat(others.sessions()).hasSizeBetween(1, others.blocks()).allMatch(SessionSets::canHold);
             } else {

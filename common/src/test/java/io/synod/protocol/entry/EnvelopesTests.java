@@ -21,7 +21,7 @@ class EnvelopesTests {
     @Test
     void theEnvelopesHaveEachEntryInItsPlaceAndSayHowMuchIsLeftOut() {
         Bytes envelopes = Objects.requireNonNull(Envelopes.of(batch().take()));
-        EntryReader reader = new EntryReader(envelopes, Levels.LINKS, true);
+        EntryReader reader = new EntryReader(envelopes, Levels.ENVELOPES, true);
 
         assertThat(envelopes.length()).isLessThan(120);
         assertThat(reader.next()).isEqualTo(new LogEntry.OpenSession(1, 2, 3));
@@ -40,7 +40,7 @@ class EnvelopesTests {
     @Test
     void anEnvelopeInABatchEndsItAndSuchABatchHasNoEnvelopes() {
         Bytes envelopes = Objects.requireNonNull(Envelopes.of(batch().take()));
-        EntryReader reader = new EntryReader(envelopes, Levels.LINKS);
+        EntryReader reader = new EntryReader(envelopes, Levels.ENVELOPES);
 
         assertThat(reader.next()).isInstanceOf(LogEntry.OpenSession.class);
         assertThat(reader.next()).isNull();
@@ -53,6 +53,6 @@ class EnvelopesTests {
         LogEntry.Values wrong = new LogEntry.Values(SESSION, 1, 1, Bytes.wrap(new byte[9]));
         Bytes envelopes = Envelopes.of(new EntryWriter(64).values(wrong).encoded(batch().take()).take());
 
-        assertThat(new EntryReader(Objects.requireNonNull(envelopes), Levels.LINKS, true).next()).isEqualTo(wrong);
+        assertThat(new EntryReader(Objects.requireNonNull(envelopes), Levels.ENVELOPES, true).next()).isEqualTo(wrong);
     }
 }

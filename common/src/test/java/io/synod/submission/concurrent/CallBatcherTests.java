@@ -26,7 +26,7 @@ class CallBatcherTests {
     private final BlockingQueue<Runnable> submitted = new LinkedBlockingQueue<>();
     /** How many commands were submitted at each flush. */
     private final BlockingQueue<Integer> flushed = new LinkedBlockingQueue<>();
-    private final CallBatcher<Integer> turns =
+    private final CallBatcher<Integer> batches =
             new CallBatcher<>(this::question, () -> flushed.add(submitted.size()), 60_000);
 
     private CompletableFuture<Integer> question() {
@@ -37,10 +37,10 @@ class CallBatcherTests {
 
     @Test
     void whoComesWhileAQuestionIsUnderWayIsAnsweredByTheNext() throws Exception {
-        CompletableFuture<Integer> first = turns.ask();
+        CompletableFuture<Integer> first = batches.ask();
         List<CompletableFuture<Integer>> later = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            later.add(turns.ask());
+            later.add(batches.ask());
         }
         CompletableFuture<Integer> question = questions.take();
         assertThat(questions).isEmpty();
@@ -50,29 +50,29 @@ class CallBatcherTests {
         assertThat(later).noneMatch(CompletableFuture::isDone);
         question.complete(2);
         assertThat(later).allSatisfy(one -> assertThat(one.join()).isEqualTo(2));
-        assertThat(turns.ask()).isNotDone();
+        assertThat(batches.ask()).isNotDone();
         questions.take().complete(3);
         assertThat(questions).isEmpty();
     }
 
     @Test
     void commandsThatWaitGoTogetherAndQueriesAfterThem() throws Exception {
-        CompletableFuture<Integer> answered = turns.ask();
+        CompletableFuture<Integer> answered = batches.ask();
         for (int i = 0; i < 3; i++) {
-            turns.call(submitted::add);
+            batches.call(submitted::add);
         }
-        CompletableFuture<Integer> waiting = turns.ask();
+        CompletableFuture<Integer> waiting = batches.ask();
         assertThat(submitted).isEmpty();
         questions.take().complete(1);
         assertThat(answered).isDone();
         assertThat(flushed.take()).isEqualTo(3);
         List<Runnable> together = List.of(submitted.take(), submitted.take(), submitted.take());
-        turns.call(submitted::add);
+        batches.call(submitted::add);
         together.forEach(Runnable::run);
         questions.take().complete(2);
         assertThat(waiting.join()).isEqualTo(2);
         submitted.take().run();
-        assertThat(turns.ask()).isNotDone();
+        assertThat(batches.ask()).isNotDone();
         assertThat(questions.take()).isNotDone();
     }
 
@@ -86,9 +86,9 @@ class CallBatcherTests {
                 ended.run();
             };
             if (i % 2 == 0) {
-                turns.callSoon(command);
+                batches.callSoon(command);
             } else {
-                turns.call(command);
+                batches.call(command);
             }
         }
         for (int i = 0; i <= 1_000; i++) {
@@ -103,14 +103,14 @@ class CallBatcherTests {
             senders.add(Thread.currentThread());
             submitted.add(ended);
         };
-        callAlone(turns);
-        turns.call(submitted::add);
+        callAlone(batches);
+        batches.call(submitted::add);
 
-        turns.call(noted);
+        batches.call(noted);
         submitted.take().run();
         assertThat(senders.take()).isSameAs(Thread.currentThread());
 
-        Thread.ofPlatform().start(() -> turns.call(noted)).join();
+        Thread.ofPlatform().start(() -> batches.call(noted)).join();
         submitted.take().run();
         assertThat(senders.take()).isNotSameAs(Thread.currentThread());
     }
@@ -131,7 +131,7 @@ class CallBatcherTests {
     @Test
     void aLoneCallersCommandsThatEndAtOnceDoNotOverflowTheStack() throws Exception {
         CountDownLatch left = new CountDownLatch(20_000);
-        callAlone(turns);
+        callAlone(batches);
 
         callAgainBeforeTheEnd(left);
 
@@ -139,7 +139,7 @@ class CallBatcherTests {
     }
 
     @Test
-    void aTurnThatAnotherThreadEndsAtOnceIsNotFollowedOnItsSendersStack() {
+    void aBatchThatAnotherThreadEndsAtOnceIsNotFollowedOnItsSendersStack() {
         Executor preempting = task -> CompletableFuture.runAsync(task, Thread.ofPlatform()::start).join();
         CallBatcher<Integer> batcher = new CallBatcher<>(this::question, () -> {},
                 new Timeouts(TimeUnit.MINUTES.toNanos(1)), true, preempting);
@@ -154,7 +154,7 @@ class CallBatcherTests {
     }
 
     private void callAgainBeforeTheEnd(CountDownLatch left) {
-        turns.call(ended -> {
+        batches.call(ended -> {
             left.countDown();
             if (left.getCount() > 0) {
                 callAgainBeforeTheEnd(left);

@@ -36,7 +36,8 @@ final class Answers {
         Submitted.Member first = values.get(call.write.name());
         Submitted submitted = first == null ? register(call.write) : first.submitted();
         Write earlier = submitted.write;
-        if (!call.write.equals(new Write(earlier.values(), earlier.conditions(), earlier.key(), call.write.turn()))) {
+        if (!call.write.equals(new Write(earlier.values(), earlier.conditions(), earlier.key(),
+                call.write.sequence()))) {
             throw new IllegalArgumentException("two different writes have the value '" + call.write.name() + "'");
         }
         submitted.calls.add(call);

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param values at least one; they get consecutive indexes
  * @param conditions all must hold where the values are written
  * @param key the idempotency key; null for none
- * @param turn the write's place in a session that promises an order; null for none
+ * @param sequence the write's place in a session that promises an order; null for none
  */
-public record Write(List<Value> values, List<Condition> conditions, @Nullable String key, @Nullable Turn turn) {
+public record Write(List<Value> values, List<Condition> conditions, @Nullable String key,
+        @Nullable SequenceNumber sequence) {
 
     /**
      * A value of a write.
@@ -58,7 +59,7 @@ public record Write(List<Value> values, List<Condition> conditions, @Nullable St
     }
 
     /** The writes of one session are in the log in the order of their numbers. */
-    public record Turn(String session, long number) {}
+    public record SequenceNumber(String session, long number) {}
 
     public Write {
         values = List.copyOf(values);
@@ -68,7 +69,7 @@ public record Write(List<Value> values, List<Condition> conditions, @Nullable St
         }
     }
 
-    /** Returns a write without a condition, a key or a turn. */
+    /** Returns a write without a condition, a key or a session. */
     public static Write of(Value... values) {
         return new Write(List.of(values), List.of(), null, null);
     }
@@ -82,17 +83,17 @@ public record Write(List<Value> values, List<Condition> conditions, @Nullable St
     public Write ifUnchanged(String stream, Place since, @Nullable String log) {
         List<Condition> more = new ArrayList<>(conditions);
         more.add(new Condition(stream, since, log));
-        return new Write(values, more, key, turn);
+        return new Write(values, more, key, sequence);
     }
 
     /** Returns this write under an idempotency key. */
     public Write withKey(String idempotencyKey) {
-        return new Write(values, conditions, idempotencyKey, turn);
+        return new Write(values, conditions, idempotencyKey, sequence);
     }
 
     /** Returns this write as the one with the given number in a session. */
-    public Write inTurn(String session, long number) {
-        return new Write(values, conditions, key, new Turn(session, number));
+    public Write inSession(String session, long number) {
+        return new Write(values, conditions, key, new SequenceNumber(session, number));
     }
 
     String name() {

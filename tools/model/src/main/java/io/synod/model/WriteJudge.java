@@ -26,7 +26,7 @@ final class WriteJudge {
                 judge.checkCopies(entry);
                 judge.checkKey(entry);
                 judge.checkRealTime(entry);
-                judge.checkTurn(entry);
+                judge.checkSessionOrder(entry);
                 judge.checkConditions(entry);
             }
         }
@@ -65,17 +65,17 @@ final class WriteJudge {
         }
     }
 
-    /** A write that was sent again has lost its turn, because the session has gone on meanwhile. */
-    private void checkTurn(Entry entry) {
-        Write.Turn turn = entry.submitted().write.turn();
-        if (turn == null || entry.submitted().calls.size() > 1) {
+    /** A write that was sent again has lost its place, because the session has gone on meanwhile. */
+    private void checkSessionOrder(Entry entry) {
+        Write.SequenceNumber sequence = entry.submitted().write.sequence();
+        if (sequence == null || entry.submitted().calls.size() > 1) {
             return;
         }
-        Entry earlier = lastOfSession.put(turn.session(), entry);
-        Write.Turn before = earlier == null ? null : earlier.submitted().write.turn();
-        if (earlier != null && before != null && before.number() >= turn.number()) {
-            violations.add(Promise.ORDER, "%s is number %d of %s, and follows number %d, %s", entry, turn.number(),
-                    turn.session(), before.number(), earlier);
+        Entry earlier = lastOfSession.put(sequence.session(), entry);
+        Write.SequenceNumber before = earlier == null ? null : earlier.submitted().write.sequence();
+        if (earlier != null && before != null && before.number() >= sequence.number()) {
+            violations.add(Promise.ORDER, "%s is number %d of %s, and follows number %d, %s", entry, sequence.number(),
+                    sequence.session(), before.number(), earlier);
         }
     }
 

@@ -119,7 +119,7 @@ class ValuePromisesTests {
     @Test
     void theWritesOfASessionAreInOrder() {
         for (int number = 1; number <= 3; number++) {
-            history.write("writer", Write.of(Value.of("v" + number)).inTurn("session", number));
+            history.write("writer", Write.of(Value.of("v" + number)).inSession("session", number));
         }
         scene.readAll("L1", "v1", "v3");
         assertThat(scene.broken()).isEmpty();

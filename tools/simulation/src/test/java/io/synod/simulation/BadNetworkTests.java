@@ -25,7 +25,7 @@ class BadNetworkTests {
     private static final long STALL_NANOS_MAX = 1_000 * MILLIS;
     private static final int OUTSTANDING = 50;
     private static final Pattern DECIDED =
-            Pattern.compile(".*client-0: Decided\\[lane=0, firstSerial=\\d+, count=(\\d+).*");
+            Pattern.compile(".*client-0: Decided\\[producer=0, firstSerial=\\d+, count=(\\d+).*");
 
     /** Keeps values under way, and notes when they are decided. */
     private static final class Run {
@@ -47,7 +47,7 @@ class BadNetworkTests {
         }
 
         private void onLine(String line) {
-            opened |= line.contains("client-0: SessionOpened[lane=");
+            opened |= line.contains("client-0: SessionOpened[producer=");
             Matcher matcher = DECIDED.matcher(line);
             if (matcher.matches()) {
                 decided += Long.parseLong(matcher.group(1));

@@ -58,7 +58,7 @@ public final class CalmOptions {
         ClusterOptions it = changes.cluster();
         ClusterOptions cluster = new ClusterOptions(layout, it.quorums(), it.clients(), it.memory(),
                 it.datagramBytesMax(), it.valueBytesMax(), it.heartbeatNanos(), it.sessionFloor(), it.sessionLimits(),
-                it.lanes(), it.clientWindow(), it.valuesPerInstanceMax(), it.inFlightMax(), it.storedInstancesMax(),
+                it.producers(), it.clientWindow(), it.valuesPerInstanceMax(), it.inFlightMax(), it.storedInstancesMax(),
                 it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
                 it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), it.keeping());
         return new Options(changes.seed(), changes.mix(), changes.faultyNanos(), cluster, changes.network(),

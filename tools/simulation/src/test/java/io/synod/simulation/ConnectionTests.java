@@ -2,7 +2,7 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.internal.remote.RemoteLane;
+import io.synod.internal.remote.RemoteProducer;
 import io.synod.learner.relay.Relay;
 import io.synod.learner.relay.SessionReport;
 import io.synod.simulation.node.Roles;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ConnectionTests {
 
     private static final int MUTANT_SEEDS_MAX = 300;
-    private static final String LANE = RemoteLane.class.getName();
+    private static final String PRODUCER = RemoteProducer.class.getName();
 
     @Test
     void nothingGoesWrongWhereApplicationsWriteByUrl() {
@@ -41,9 +41,9 @@ class ConnectionTests {
                         "SessionClaim.oldest", "S8: |T7: "),
                 Arguments.of("resumes at a learner that lags", Relay.class.getName(), "SessionClaim.through",
                         "S8: |T7: |U3: "),
-                Arguments.of("sends unknown values again", LANE, "RemoteLane.giveUp", "S8: |T7: "),
-                Arguments.of("forgets what an ended session has left", LANE, "ArrayDeque.addFirst", "L1: "),
-                Arguments.of("relays into any log", LANE, "List.add", "T1[13]: "));
+                Arguments.of("sends unknown values again", PRODUCER, "RemoteProducer.giveUp", "S8: |T7: "),
+                Arguments.of("forgets what an ended session has left", PRODUCER, "ArrayDeque.addFirst", "L1: "),
+                Arguments.of("relays into any log", PRODUCER, "List.add", "T1[13]: "));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -63,11 +63,11 @@ class ConnectionTests {
 
     @Test
     @Tag("long")
-    void aLaneThatRefusesARejectedValueAtOnceIsCaught() {
+    void aProducerThatRefusesARejectedValueAtOnceIsCaught() {
         Roles mutant = new Roles() {
             @Override
-            public void onReport(RemoteLane lane, SessionReport report, long nowNanos) {
-                lane.onReport(new SessionReport(report.log(), report.through(),
+            public void onReport(RemoteProducer producer, SessionReport report, long nowNanos) {
+                producer.onReport(new SessionReport(report.log(), report.through(),
                         report.events().stream().flatMap(ConnectionTests::withRefusal).toList()), nowNanos);
             }
         };

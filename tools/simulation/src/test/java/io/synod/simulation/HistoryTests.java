@@ -34,7 +34,8 @@ class HistoryTests {
 
     static Stream<Arguments> mutants() {
         return Stream.of(
-                Arguments.of("skips whatever no peer gives", "io.synod.node.policy.catchup.CatchUp", "SkipGuard.restrict", "K6: "),
+                Arguments.of("skips whatever no peer gives", "io.synod.node.policy.catchup.CatchUp",
+                        "SkipGuard.restrict", "K6: "),
                 Arguments.of("trims what only memory has", "io.synod.acceptor.Trimming", "LearnerReports.isAnyInMemory",
                         "S9: .* on a disk"),
                 Arguments.of("removes the last copy", Removals.class.getName(), "RemovalGuard.objection", "K7: "),

@@ -31,50 +31,50 @@ public final class CatchUpMutants {
     private static Roles with(UnaryOperator<Instance> change) {
         return new Roles() {
             @Override
-            public SubmissionMachine submissions(ClientLane lane, long deadlineNanos, Supplier<LogId> presentLog,
+            public SubmissionMachine submissions(Producer producer, long deadlineNanos, Supplier<LogId> presentLog,
                     Supplier<List<StreamCalls>> learners, RandomGenerator random) {
-                return new SubmissionMachine(new ChangingLane(lane, change), deadlineNanos, presentLog, learners,
-                        random);
+                return new SubmissionMachine(new ChangingProducer(producer, change), deadlineNanos, presentLog,
+                        learners, random);
             }
         };
     }
 
-    private record ChangingLane(ClientLane lane, UnaryOperator<Instance> change) implements ClientLane {
+    private record ChangingProducer(Producer producer, UnaryOperator<Instance> change) implements Producer {
 
         @Override
         public void onEnvelopes(EnvelopesNeeded request, EnvelopePage page) {
-            lane.onEnvelopes(request,
+            producer.onEnvelopes(request,
                     new EnvelopePage(page.log(), page.first(), page.instances().stream().map(change).toList()));
         }
 
         @Override
         public void onNoEnvelopes(EnvelopesNeeded request, String why) {
-            lane.onNoEnvelopes(request, why);
+            producer.onNoEnvelopes(request, why);
         }
 
         @Override
         public void enableCatchUp() {
-            lane.enableCatchUp();
+            producer.enableCatchUp();
         }
 
         @Override
         public Admission submit(List<Bytes> values, long nowNanos) {
-            return lane.submit(values, nowNanos);
+            return producer.submit(values, nowNanos);
         }
 
         @Override
         public Admission submit(ValueKey key, Bytes value, long nowNanos) {
-            return lane.submit(key, value, nowNanos);
+            return producer.submit(key, value, nowNanos);
         }
 
         @Override
         public boolean expectLog(LogId log) {
-            return lane.expectLog(log);
+            return producer.expectLog(log);
         }
 
         @Override
         public long nextIn(LogId log) {
-            return lane.nextIn(log);
+            return producer.nextIn(log);
         }
     }
 }

@@ -18,9 +18,9 @@ public final class SubmissionMutants {
     private static Roles with(SubmissionRules rules) {
         return new Roles() {
             @Override
-            public SubmissionMachine submissions(ClientLane lane, long deadlineNanos, Supplier<LogId> presentLog,
+            public SubmissionMachine submissions(Producer producer, long deadlineNanos, Supplier<LogId> presentLog,
                     Supplier<List<StreamCalls>> learners, RandomGenerator random) {
-                return new SubmissionMachine(lane, deadlineNanos, presentLog, learners, random, rules);
+                return new SubmissionMachine(producer, deadlineNanos, presentLog, learners, random, rules);
             }
         };
     }

@@ -7,7 +7,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Counts the outcomes of a load as they come. The loop's thread writes them, or the subscription's thread for stamped
- * values, and another thread reads them. Each lane's serials must get their outcomes in order and once; what comes
+ * values, and another thread reads them. Each producer's serials must get their outcomes in order and once; what comes
  * twice, or is skipped, is counted here rather than taken on trust.
  */
 public final class LoadStatistics {
@@ -21,10 +21,10 @@ public final class LoadStatistics {
     private final long[] nextSerial;
     private final long[] nextSequence;
 
-    public LoadStatistics(int lanes) {
-        nextSerial = new long[lanes];
+    public LoadStatistics(int producers) {
+        nextSerial = new long[producers];
         Arrays.fill(nextSerial, 1);
-        nextSequence = new long[lanes];
+        nextSequence = new long[producers];
         Arrays.fill(nextSequence, 1);
     }
 
@@ -36,18 +36,18 @@ public final class LoadStatistics {
      * @param nowNanos now, by the same clock
      */
     public void decided(ClientOutput.Decided decided, long roundNanos, long nowNanos) {
-        int fresh = check(decided.lane(), decided.firstSerial(), decided.count());
+        int fresh = check(decided.producer(), decided.firstSerial(), decided.count());
         delivered.add(fresh);
         deliveries.delivered(decided.count(), decided.latencyNanos() + nowNanos - roundNanos, nowNanos);
     }
 
-    /** A stamped value came back; returns whether for the first time. Of a lane, one thread at a time tells. */
+    /** A stamped value came back; returns whether for the first time. Of a producer, one thread at a time tells. */
     public boolean cameBack(LoadValues.Stamp stamp, long nowNanos) {
-        if (stamp.sequence() < nextSequence[stamp.lane()]) {
+        if (stamp.sequence() < nextSequence[stamp.producer()]) {
             duplicates.increment();
             return false;
         }
-        nextSequence[stamp.lane()] = stamp.sequence() + 1;
+        nextSequence[stamp.producer()] = stamp.sequence() + 1;
         delivered.increment();
         deliveries.delivered(1, nowNanos - stamp.submittedNanos(), nowNanos);
         return true;
@@ -82,27 +82,27 @@ public final class LoadStatistics {
 
     /** Counts the values that had no outcome before, and returns how many those are. */
     public int refused(ClientOutput.Refused outcome) {
-        int fresh = check(outcome.lane(), outcome.firstSerial(), outcome.count());
+        int fresh = check(outcome.producer(), outcome.firstSerial(), outcome.count());
         refused.add(fresh);
         return fresh;
     }
 
     /** Counts the values that had no outcome before, and returns how many those are. */
     public int unknown(ClientOutput.Unknown outcome) {
-        int fresh = check(outcome.lane(), outcome.firstSerial(), outcome.count());
+        int fresh = check(outcome.producer(), outcome.firstSerial(), outcome.count());
         unknown.add(fresh);
         return fresh;
     }
 
     /** Notes that serials have got an outcome, and returns how many of them are new. */
-    public int check(int lane, long firstSerial, int count) {
-        long expected = nextSerial[lane];
+    public int check(int producer, long firstSerial, int count) {
+        long expected = nextSerial[producer];
         if (firstSerial > expected) {
             skipped.add(firstSerial - expected);
         }
         int again = Math.clamp(expected - firstSerial, 0, count);
         duplicates.add(again);
-        nextSerial[lane] = Math.max(expected, firstSerial + count);
+        nextSerial[producer] = Math.max(expected, firstSerial + count);
         return count - again;
     }
 

@@ -7,22 +7,22 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The values of a load. Those that come back by another way than they went carry a stamp: the lane, the value's
+ * The values of a load. Those that come back by another way than they went carry a stamp: the producer, the value's
  * sequence in it from 1, and when it was submitted. Only the loop's thread asks for values.
  */
 public final class LoadValues {
 
-    /** A stamp's bytes: lane, sequence, time. */
+    /** A stamp's bytes: producer, sequence, time. */
     public static final int STAMP_BYTES = Integer.BYTES + 2 * Long.BYTES;
 
     /**
      * What a value says of itself.
      *
-     * @param lane the lane
-     * @param sequence its sequence in the lane, from 1
+     * @param producer the producer
+     * @param sequence its sequence in the producer, from 1
      * @param submittedNanos when it was submitted, by {@link System#nanoTime}
      */
-    public record Stamp(int lane, long sequence, long submittedNanos) {
+    public record Stamp(int producer, long sequence, long submittedNanos) {
 
         public static Stamp read(ByteBuffer value) {
             return new Stamp(value.getInt(0), value.getLong(Integer.BYTES), value.getLong(Integer.BYTES + Long.BYTES));
@@ -39,37 +39,37 @@ public final class LoadValues {
      * Makes a source of values.
      *
      * @param stamped whether each value is stamped
-     * @param lanes how many lanes there are
-     * @param outstanding how many values a lane asks for at most
+     * @param producers how many producers there are
+     * @param outstanding how many values a producer asks for at most
      */
-    public LoadValues(int valueBytes, boolean stamped, int lanes, int outstanding) {
+    public LoadValues(int valueBytes, boolean stamped, int producers, int outstanding) {
         this.valueBytes = valueBytes;
         this.stamped = stamped;
         this.same = Collections.nCopies(outstanding, Bytes.wrap(letters(valueBytes)));
-        this.sequences = new long[lanes];
+        this.sequences = new long[producers];
     }
 
     public boolean isStamped() {
         return stamped;
     }
 
-    /** Returns the lane's next values. */
-    public List<Bytes> next(int lane, int count, long nowNanos) {
+    /** Returns the producer's next values. */
+    public List<Bytes> next(int producer, int count, long nowNanos) {
         if (!stamped) {
             return same.subList(0, count);
         }
         List<Bytes> values = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             byte[] value = letters(valueBytes);
-            ByteBuffer.wrap(value).putInt(lane).putLong(sequences[lane] + i + 1).putLong(nowNanos);
+            ByteBuffer.wrap(value).putInt(producer).putLong(sequences[producer] + i + 1).putLong(nowNanos);
             values.add(Bytes.wrap(value));
         }
         return values;
     }
 
     /** The values last asked for were taken. */
-    public void taken(int lane, int count) {
-        sequences[lane] += count;
+    public void taken(int producer, int count) {
+        sequences[producer] += count;
     }
 
     private static byte[] letters(int length) {

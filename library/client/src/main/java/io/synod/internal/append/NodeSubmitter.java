@@ -8,7 +8,7 @@ import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.role.Role;
 import io.synod.runtime.loop.SideTask;
-import io.synod.submission.ClientLane;
+import io.synod.submission.Producer;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.SubmissionLoop;
 import io.synod.submission.Submissions;
@@ -36,7 +36,7 @@ public final class NodeSubmitter implements Submitter {
     /** @throws Failure if no UDP socket can be opened */
     @Override
     public Submissions start(Supplier<List<StreamCalls>> learners, Function<StreamCalls, Executor> asking) {
-        Submissions submissions = new Submissions(ClientLane.of(client, 0), SubmissionLoop.of(node.loop()),
+        Submissions submissions = new Submissions(Producer.of(client, 0), SubmissionLoop.of(node.loop()),
                 deadlineNanos, this::presentLog, learners, asking);
         node.addOutputs(new LagWarning());
         node.addOutputs(output -> {

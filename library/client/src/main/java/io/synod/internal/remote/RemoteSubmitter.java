@@ -28,7 +28,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link RemoteLane} on a thread of its own, and carries the lane's messages through a connection. */
+/** Runs a {@link RemoteProducer} on a thread of its own, and carries the producer's messages through a connection. */
 public final class RemoteSubmitter implements Submitter, SubmissionLoop {
 
     /** While values wait, their deadlines are looked at so often. A claim that has failed pauses for as long. */
@@ -51,18 +51,18 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     private volatile boolean isClosing;
 
     /** Only the thread uses the remaining fields. */
-    private final RemoteLane lane;
+    private final RemoteProducer producer;
     private @Nullable Claimed claimed;
     private long claimNanos = System.nanoTime();
 
     public RemoteSubmitter(RemoteConnection connection) {
         this.connection = connection;
-        this.lane = new RemoteLane(connection.deadlineNanos(), connection.secrets());
+        this.producer = new RemoteProducer(connection.deadlineNanos(), connection.secrets());
     }
 
     @Override
     public Submissions start(Supplier<List<StreamCalls>> learners, Function<StreamCalls, Executor> asking) {
-        Submissions submissions = new Submissions(lane, this, deadlineNanos(), this::presentLog, learners, asking);
+        Submissions submissions = new Submissions(producer, this, deadlineNanos(), this::presentLog, learners, asking);
         thread = Thread.ofPlatform().name("synod-session").daemon().inheritInheritableThreadLocals(false)
                 .start(() -> run(submissions));
         connection.listen(this::wake);
@@ -76,14 +76,14 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
 
     private void run(Submissions submissions) {
         try {
-            while (!isClosing || System.nanoTime() - lingerEndNanos < 0 && !(tasks.isEmpty() && lane.isIdle())) {
+            while (!isClosing || System.nanoTime() - lingerEndNanos < 0 && !(tasks.isEmpty() && producer.isIdle())) {
                 if (!hasNews) {
-                    LockSupport.parkNanos(this, lane.isIdle() ? Multiplexer.HEARTBEAT_NANOS : TICK_NANOS);
+                    LockSupport.parkNanos(this, producer.isIdle() ? Multiplexer.HEARTBEAT_NANOS : TICK_NANOS);
                 }
                 hasNews = false;
                 round(submissions, System.nanoTime());
             }
-            Bytes closing = lane.closing();
+            Bytes closing = producer.closing();
             if (claimed != null && closing != null) {
                 claimed.channel.post(closing.buffer());
             }
@@ -105,17 +105,17 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
         for (int left = tasks.size(); left > 0; left--) {
             tasks.remove().accept(nowNanos);
         }
-        lane.onRound(nowNanos, connection::obstacle);
+        producer.onRound(nowNanos, connection::obstacle);
         if (claimed != null) {
             send(claimed, nowNanos);
-        } else if (lane.wantsChannel() && nowNanos - claimNanos >= 0) {
+        } else if (producer.wantsChannel() && nowNanos - claimNanos >= 0) {
             claim(nowNanos);
         }
         tellOutcomes(submissions, nowNanos);
     }
 
     private void tellOutcomes(Submissions submissions, long nowNanos) {
-        for (RemoteLane.Outcome next = lane.nextOutcome(); next != null; next = lane.nextOutcome()) {
+        for (RemoteProducer.Outcome next = producer.nextOutcome(); next != null; next = producer.nextOutcome()) {
             submissions.onOutcome(next.firstSerial(), next.count(), next.outcome(), nowNanos);
         }
     }
@@ -123,12 +123,12 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     private void claim(long nowNanos) {
         Line line = connection.line();
         if (line != null) {
-            Channel channel = line.open(Channel.Kind.SESSION, SessionMessages.write(lane.claim(nowNanos)));
+            Channel channel = line.open(Channel.Kind.SESSION, SessionMessages.write(producer.claim(nowNanos)));
             claimed = new Claimed(line, channel);
             channel.listen(this::wake);
             hasNews = true;
         } else if (connection.isDenied()) {
-            lane.deny(connection.obstacle());
+            producer.deny(connection.obstacle());
         }
     }
 
@@ -136,7 +136,7 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
         try {
             for (ByteBuffer next = from.channel.poll(); next != null; next = from.channel.poll()) {
                 SessionReport report = SessionMessages.readReport(next);
-                lane.onReport(report, nowNanos);
+                producer.onReport(report, nowNanos);
                 if (report.isLast()) {
                     claimNanos =
                             nowNanos + (report.events().getLast() instanceof SessionReport.Dropped ? TICK_NANOS : 0);
@@ -156,19 +156,19 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
         if (claimed != null) {
             claimed.channel.close(Channel.NORMAL, "");
             claimed = null;
-            lane.onChannelEnded();
+            producer.onChannelEnded();
         }
     }
 
     private void send(Claimed to, long nowNanos) {
         while (to.channel.hasRoom()) {
-            Bytes entries = lane.nextEntries(nowNanos);
+            Bytes entries = producer.nextEntries(nowNanos);
             if (entries == null) {
                 break;
             }
             to.channel.post(entries.buffer());
         }
-        if (lane.takeStall(nowNanos)) {
+        if (producer.takeStall(nowNanos)) {
             connection.tryAnother(to.line, "it reports no outcomes");
         }
     }

@@ -64,11 +64,11 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     private final CopyMachine machine;
     private final CopyCalls calls;
     private final AtomicLong numbers = new AtomicLong();
-    private final CallBatcher<Long> turns;
+    private final CallBatcher<Long> batches;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Collects the commands of a turn. Only the thread that begins the turn uses it. */
-    private ValueGroup turn = new ValueGroup();
+    /** Collects the commands of a batch. Only the thread that begins the batch uses it. */
+    private ValueGroup batch = new ValueGroup();
     private volatile @Nullable PendingCall lastWithNext;
 
     /**
@@ -87,7 +87,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         ReadBarrier barrier = new ReadBarrier(() -> host.askPoint(name), calls.progress(), System::nanoTime,
                 CompletableFuture.delayedExecutor(ReadBarrier.AGAIN_NANOS, TimeUnit.NANOSECONDS,
                         host.threads().ticking()));
-        this.turns = new CallBatcher<>(barrier::pass, this::submitTurn);
+        this.batches = new CallBatcher<>(barrier::pass, this::submitBatch);
         runner.start();
     }
 
@@ -147,10 +147,10 @@ public final class ReplicatedObject<T> implements AutoCloseable {
                 "interrupted while waiting for room; the command never runs"));
     }
 
-    /** Submits a command at once or in its turn. */
+    /** Submits a command at once or with its batch. */
     private void submit(Invocation call, Sending sending, PendingCall waiting) {
         long number = numbers.getAndIncrement();
-        // The log is read now, because the copy may go on to another log while the command waits for its turn.
+        // The log is read now, because the copy may go on to another log while the command waits for its batch.
         LogId log = calls.progress().log();
         byte[] entry;
         try {
@@ -163,13 +163,13 @@ public final class ReplicatedObject<T> implements AutoCloseable {
             if (sending == Sending.AWAITED) {
                 appender.submitAll();
                 appender.takeRoom(entry.length);
-                turns.call(ended -> submitInTurn(number, entry, log, waiting, ended));
+                batches.call(ended -> submitInBatch(number, entry, log, waiting, ended));
             } else if (sending == Sending.WITH_NEXT) {
                 calls.add(number, waiting);
                 appender.hold(entry, log, outcome -> calls.onOutcome(number, waiting, outcome));
                 lastWithNext = waiting;
-                // The command goes with the next turn at the latest, and counts as one of that turn's calls.
-                turns.callSoon(ended -> {
+                // The command goes with the next batch at the latest, and counts as one of that batch's calls.
+                batches.callSoon(ended -> {
                     var unused = waiting.whenComplete((result, thrown) -> ended.run());
                 });
                 requireOutcome(number, waiting);
@@ -184,7 +184,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
     }
 
-    private void submitInTurn(long number, byte[] entry, LogId log, PendingCall waiting, Runnable ended) {
+    private void submitInBatch(long number, byte[] entry, LogId log, PendingCall waiting, Runnable ended) {
         if (!waiting.take()) {
             // The caller was interrupted.
             appender.giveRoom(entry);
@@ -193,13 +193,13 @@ public final class ReplicatedObject<T> implements AutoCloseable {
         }
         waiting.whenEnded(ended);
         calls.add(number, waiting);
-        turn.add(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome)).onlyIn(log);
+        batch.add(Bytes.wrap(entry), null, outcome -> calls.onOutcome(number, waiting, outcome)).onlyIn(log);
         requireOutcome(number, waiting);
     }
 
-    private void submitTurn() {
-        ValueGroup group = turn;
-        turn = new ValueGroup();
+    private void submitBatch() {
+        ValueGroup group = batch;
+        batch = new ValueGroup();
         appender.submit(group);
     }
 
@@ -254,7 +254,7 @@ public final class ReplicatedObject<T> implements AutoCloseable {
     /** Waits until the copy has every command that returned before. */
     private void awaitCurrent() {
         awaitOpen();
-        await(turns.ask());
+        await(batches.ask());
     }
 
     /** Waits until the copy has loaded its state, and the commands before this call are on their way. */

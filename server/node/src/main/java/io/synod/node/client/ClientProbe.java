@@ -41,7 +41,7 @@ final class ClientProbe implements RoleProbe<ClientView> {
         if (speaking < quorums.phase2()) {
             return Condition.notOk(acceptors + ", " + quorums.phase2() + " are needed");
         }
-        long open = view.lanes().stream().filter(lane -> lane.session() != null).count();
+        long open = view.lanes().stream().filter(producer -> producer.session() != null).count();
         return open == view.lanes().size()
                 ? Condition.ok(acceptors + ", a session is open")
                 : Condition.notOk(acceptors + ", no session is open yet");

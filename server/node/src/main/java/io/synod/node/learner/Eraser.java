@@ -140,7 +140,7 @@ final class Eraser implements AutoCloseable {
     private boolean step() throws InterruptedException {
         try {
             if (hasWork()) {
-                lastErased = Math.max(lastErased, repairs.turn().take(this::pass));
+                lastErased = Math.max(lastErased, repairs.lock().withLock(this::pass));
             }
             // Remnants, and the copy for a running backup, keep the files from before the erasure.
             long inRemnants = repairs.erasedInRemnants();

@@ -9,13 +9,13 @@ import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.DamageCheck;
 import io.synod.node.learner.repair.ErasureWalk;
 import io.synod.node.learner.repair.Inspection;
+import io.synod.node.learner.repair.MaintenanceLock;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.repair.StoreInspection;
-import io.synod.node.learner.repair.StoreTurn;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.StoreCopy;
@@ -37,7 +37,7 @@ public final class LearnerRepairs {
 
     private final Repairer repairer;
     private final PeerHoldings holdings;
-    private final StoreTurn turn;
+    private final MaintenanceLock lock;
     private final ErasureWalk walk;
     private @Nullable MissingInstances instances;
     private @Nullable Scrubber scrubber;
@@ -49,7 +49,7 @@ public final class LearnerRepairs {
         this.repairer = repairer;
         this.holdings = holdings;
         this.walk = walk;
-        this.turn = new StoreTurn(walk.scheduler());
+        this.lock = new MaintenanceLock(walk.scheduler());
         repairer.add(holdings);
     }
 
@@ -58,18 +58,18 @@ public final class LearnerRepairs {
             CatchUpClient catchUp) throws IOException {
         DurableLearnerStore store = Objects.requireNonNull(storage.retention()).store();
         LearnerServiceSettings settings = storage.configuration();
-        repairer.add(new DamageCheck(store.healing(), turn, () -> {
+        repairer.add(new DamageCheck(store.healing(), lock, () -> {
             // If the loop has no room now, the next attempt asks again.
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
-        instances = new MissingInstances(walk, turn, holdings, peers, catchUp,
+        instances = new MissingInstances(walk, lock, holdings, peers, catchUp,
                 directory -> StoreCopy.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
                 () -> retention.knowsLimits() && walk.log().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         instances.openRemnants(settings.directory());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
-                walk.record(), turn, repairer, walk.scheduler());
+                walk.record(), lock, repairer, walk.scheduler());
         repairer.add(scrubber);
     }
 
@@ -99,7 +99,7 @@ public final class LearnerRepairs {
 
     Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
         return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
-                Objects.requireNonNull(checkpoints.store()), turn, holdings, scrubber, fetcher, walk.scheduler());
+                Objects.requireNonNull(checkpoints.store()), lock, holdings, scrubber, fetcher, walk.scheduler());
     }
 
     /** Returns what this learner and the others hold. */
@@ -126,8 +126,8 @@ public final class LearnerRepairs {
         found.updateAndGet(before -> holdings.own().holes());
     }
 
-    StoreTurn turn() {
-        return turn;
+    MaintenanceLock lock() {
+        return lock;
     }
 
     ErasureWalk walk() {

@@ -75,7 +75,7 @@ public final class StreamChecks {
     public int level() throws InterruptedException {
         index.start();
         int level = consumers.ask(LogState::level);
-        if (level >= Levels.LINKS) {
+        if (level >= Levels.STREAMS) {
             return level;
         }
         // This learner may not have delivered the log's beginning or its upgrade yet.

@@ -156,7 +156,7 @@ final class CheckedStore {
     void audit() throws InterruptedException {
         List<String> streams = List.copyOf(unaudited);
         unaudited.clear();
-        Turn.onThreads(Row.CALLERS_MAX, caller -> {
+        Trial.onThreads(Row.CALLERS_MAX, caller -> {
             for (int i = caller; i < streams.size(); i += Row.CALLERS_MAX) {
                 if (read(caller, streams.get(i)) > acknowledged(streams.get(i))) {
                     throw new IllegalStateException(name + " has an unacknowledged event in " + streams.get(i));

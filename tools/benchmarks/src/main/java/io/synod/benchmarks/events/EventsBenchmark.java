@@ -111,7 +111,7 @@ public final class EventsBenchmark extends ClusterBenchmark {
             client.requireNoFailure();
         } finally {
             if (!client.output().isEmpty()) {
-                System.out.print(TurnPair.HEADING + client.output());
+                System.out.print(TrialPair.HEADING + client.output());
             }
         }
     }

@@ -41,7 +41,7 @@ public final class EventsClient {
     private static final int WARMUP_ROUNDS = 3;
     /** Of PostgreSQL, only the driver has code to compile. */
     private static final double POSTGRES_WARMUP_SHARE = 1 / 6.0;
-    /** Reads fill the page cache again, so a cold turn ends while most of the log is still on disk only. */
+    /** Reads fill the page cache again, so a cold trial ends while most of the log is still on disk only. */
     private static final int COLD_READS = 300;
 
     private final Plan plan;
@@ -49,7 +49,7 @@ public final class EventsClient {
     private final CheckedStore synod;
     private final CheckedStore postgres;
     private final long startNanos = System.nanoTime();
-    /** Counts the pairs of turns. Both turns of a pair draw the same streams from this number. */
+    /** Counts the pairs of trials. Both trials of a pair draw the same streams from this number. */
     private long pair;
 
     private EventsClient(Plan plan, Synod connection, PostgresStore database) {
@@ -85,7 +85,7 @@ public final class EventsClient {
                 isLarge = true;
                 fill(ARCHIVE, plan.largeStreams, true);
                 database.checkpoint();
-                // Reads that miss the caches take other code, which this pair of turns warms up.
+                // Reads that miss the caches take other code, which this pair of trials warms up.
                 var _ = takeTurns(Row.LARGE_32, true);
             }
             measure(row);
@@ -120,7 +120,7 @@ public final class EventsClient {
         if (row == Row.REPLAY) {
             database.createPrefixIndex(REPLAYED);
         }
-        List<TurnPair> pairs = new ArrayList<>();
+        List<TrialPair> pairs = new ArrayList<>();
         for (int turn = 0; turn < plan.turns; turn++) {
             pairs.add(takeTurns(row, turn % 2 == 0));
             progress(String.format(Locale.ROOT, "%s: Synod %,.0f, PostgreSQL %,.0f a second", row,
@@ -132,7 +132,7 @@ public final class EventsClient {
         if (row.writes()) {
             audit();
         }
-        String line = TurnPair.line(row, pairs);
+        String line = TrialPair.line(row, pairs);
         progress(line);
         System.out.println(line);
     }
@@ -143,24 +143,24 @@ public final class EventsClient {
         database.vacuum();
     }
 
-    private TurnPair takeTurns(Row row, boolean isSynodFirst) throws IOException, SQLException, InterruptedException {
+    private TrialPair takeTurns(Row row, boolean isSynodFirst) throws IOException, SQLException, InterruptedException {
         pair++;
         synod.catchUpWith(postgres, ACCOUNT);
         postgres.catchUpWith(synod, ACCOUNT);
         if (isSynodFirst) {
-            return new TurnPair(turn(synod, plan.synod, row), turn(postgres, plan.postgres, row));
+            return new TrialPair(trial(synod, plan.synod, row), trial(postgres, plan.postgres, row));
         }
-        Turn first = turn(postgres, plan.postgres, row);
-        return new TurnPair(turn(synod, plan.synod, row), first);
+        Trial first = trial(postgres, plan.postgres, row);
+        return new TrialPair(trial(synod, plan.synod, row), first);
     }
 
-    private Turn turn(CheckedStore store, Servers servers, Row row)
+    private Trial trial(CheckedStore store, Servers servers, Row row)
             throws IOException, SQLException, InterruptedException {
         database.awaitStandbys();
         if (row.isCold()) {
             PageCache.evict(Path.of(servers.directory));
         }
-        // The garbage of the other system's turn would otherwise be collected during this one.
+        // The garbage of the other system's trial would otherwise be collected during this one.
         System.gc();
         Names names = switch (row.streams) {
             case ACCOUNTS -> drawn(ACCOUNT, plan.streams);
@@ -170,7 +170,7 @@ public final class EventsClient {
         return load(store, row, names, plan.time, row.isCold() ? COLD_READS : Long.MAX_VALUE);
     }
 
-    /** Chooses the stream of an attempt, from the numbers that {@link Turn.Attempt} describes. */
+    /** Chooses the stream of an attempt, from the numbers that {@link Trial.Attempt} describes. */
     private interface Names {
         String of(long number, long done);
     }
@@ -186,18 +186,18 @@ public final class EventsClient {
         return (number, done) -> prefix + (done / HOT_EVENTS / streams * streams + number % streams);
     }
 
-    private Turn load(CheckedStore store, Row row, Names names, Span time, long operationsMax)
+    private Trial load(CheckedStore store, Row row, Names names, Span time, long operationsMax)
             throws InterruptedException {
-        Turn turn = Turn.run(row.callers, time, operationsMax, switch (row.operation) {
+        Trial trial = Trial.run(row.callers, time, operationsMax, switch (row.operation) {
             case READ -> (caller, number, done) -> store.read(caller, names.of(number, done));
             case APPEND -> (caller, number, done) -> store.tryAppend(caller, names.of(number, done));
             case UPDATE -> (caller, number, done) -> store.update(caller, names.of(number, done));
             case REPLAY -> replay(store);
         });
-        return row == Row.REPLAY ? turn.inEvents() : turn;
+        return row == Row.REPLAY ? trial.inEvents() : trial;
     }
 
-    private Turn.Attempt replay(CheckedStore store) {
+    private Trial.Attempt replay(CheckedStore store) {
         int events = CheckedStore.EVENTS_A_STREAM
                 * (int) IntStream.range(0, plan.streams).filter(id -> (ACCOUNT + id).startsWith(REPLAYED)).count();
         return (_, _, _) -> {

@@ -43,7 +43,7 @@ public final class SubscribersBenchmark extends ClusterBenchmark {
     }
 
     /** The outcomes of one number of writers in one turn. */
-    private record Turn(Outcome subscribed, Outcome without) {}
+    private record OutcomePair(Outcome subscribed, Outcome without) {}
 
     @Option(names = "--count", paramLabel = "N",
             description = "How many subscribe; 0 measures only replays. Default: ${DEFAULT-VALUE}.")
@@ -101,7 +101,7 @@ public final class SubscribersBenchmark extends ClusterBenchmark {
     }
 
     private void compare(Log<byte[]> log, String learner) throws IOException, InterruptedException {
-        Map<String, List<Turn>> rows = new LinkedHashMap<>();
+        Map<String, List<OutcomePair>> rows = new LinkedHashMap<>();
         try {
             for (Kind kind : kinds) {
                 for (int turn = 0; turn < turns; turn++) {
@@ -111,7 +111,7 @@ public final class SubscribersBenchmark extends ClusterBenchmark {
                     List<Outcome> without = turn % 2 == 0 ? before : write(log);
                     for (int i = 0; i < writers.size(); i++) {
                         String row = kind.name().toLowerCase(Locale.ROOT) + " | " + writers.get(i);
-                        Turn both = new Turn(subscribed.get(i), without.get(i));
+                        OutcomePair both = new OutcomePair(subscribed.get(i), without.get(i));
                         System.err.println(line(row, List.of(both)));
                         rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(both);
                     }
@@ -124,15 +124,15 @@ public final class SubscribersBenchmark extends ClusterBenchmark {
         }
     }
 
-    private static String line(String row, List<Turn> turns) {
+    private static String line(String row, List<OutcomePair> turns) {
         return "| " + row + " |" + cells(turns, Outcome::perSecond) + cells(turns, Outcome::p50Micros)
                 + cells(turns, Outcome::p99Micros);
     }
 
     /** Returns the medians of a figure with and without subscribers, and the median of the turns' ratios. */
-    private static String cells(List<Turn> turns, ToDoubleFunction<Outcome> figure) {
-        ToDoubleFunction<Turn> subscribed = turn -> figure.applyAsDouble(turn.subscribed());
-        ToDoubleFunction<Turn> without = turn -> figure.applyAsDouble(turn.without());
+    private static String cells(List<OutcomePair> turns, ToDoubleFunction<Outcome> figure) {
+        ToDoubleFunction<OutcomePair> subscribed = turn -> figure.applyAsDouble(turn.subscribed());
+        ToDoubleFunction<OutcomePair> without = turn -> figure.applyAsDouble(turn.without());
         return String.format(Locale.ROOT, " %,.0f | %,.0f | %.2f |", Results.median(turns, subscribed),
                 Results.median(turns, without),
                 Results.median(turns, turn -> subscribed.applyAsDouble(turn) / without.applyAsDouble(turn)));

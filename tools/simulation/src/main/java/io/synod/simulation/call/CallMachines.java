@@ -1,11 +1,11 @@
 package io.synod.simulation.call;
 
 import io.synod.internal.read.ConsumerMachine;
-import io.synod.internal.remote.RemoteLane;
+import io.synod.internal.remote.RemoteProducer;
 import io.synod.learner.relay.SessionReport;
 import io.synod.protocol.LogId;
-import io.synod.submission.ClientLane;
 import io.synod.submission.ConsumerPace;
+import io.synod.submission.Producer;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.SubmissionMachine;
 import java.util.List;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** Makes the state machines between applications and their client. Tests of the checkers make broken ones. */
 public interface CallMachines {
 
-    default SubmissionMachine submissions(ClientLane lane, long deadlineNanos, Supplier<LogId> presentLog,
+    default SubmissionMachine submissions(Producer producer, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<List<StreamCalls>> learners, RandomGenerator random) {
-        return new SubmissionMachine(lane, deadlineNanos, presentLog, learners, random);
+        return new SubmissionMachine(producer, deadlineNanos, presentLog, learners, random);
     }
 
-    /** Hands a learner's report to the lane of an application that is connected by URL. */
-    default void onReport(RemoteLane lane, SessionReport report, long nowNanos) {
-        lane.onReport(report, nowNanos);
+    /** Hands a learner's report to the producer of an application that is connected by URL. */
+    default void onReport(RemoteProducer producer, SessionReport report, long nowNanos) {
+        producer.onReport(report, nowNanos);
     }
 
     default ConsumerMachine<Position> consumer(@Nullable Position stored, ConsumerPace pace, long nowNanos) {

@@ -3,7 +3,7 @@ package io.synod.simulation.call;
 import io.synod.client.ValueKey;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.EnvelopesNeeded;
-import io.synod.internal.remote.RemoteLane;
+import io.synod.internal.remote.RemoteProducer;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
@@ -26,9 +26,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the calls of applications to the {@link SubmissionMachine} of one lane of a running client, and carries out
- * the machine's effects, as {@link Submissions} does with threads. The calls that arrive before a round are handed in
- * together. A caller may be told its result before its call returns; otherwise it is told in a round of the host.
+ * Carries the calls of applications to the {@link SubmissionMachine} of one producer of a running client, and carries
+ * out the machine's effects, as {@link Submissions} does with threads. The calls that arrive before a round are handed
+ * in together. A caller may be told its result before its call returns; otherwise it is told in a round of the host.
  */
 public final class Calls {
 
@@ -38,11 +38,11 @@ public final class Calls {
     /** The caller of an append. */
     private record Appending(Consumer<AppendOutcome> outcome) {}
 
-    /** The caller of a clearance or a check. */
-    private record Asking(Consumer<LogId> cleared, Consumer<LearnerAnswer.Conclusive> answered) {}
+    /** The caller of a validation or a check. */
+    private record Asking(Consumer<LogId> validated, Consumer<LearnerAnswer.Conclusive> answered) {}
 
     private final ClientHost host;
-    private final WatchedLane lane;
+    private final WatchedProducer producer;
     private final SubmissionMachine machine;
     private final LearnerRequests learners;
     private final SeededRandom random;
@@ -55,13 +55,13 @@ public final class Calls {
     private ServedEnd servedEnd = ServedEnd.NONE;
 
     /** @param afterCalls runs when the machine has taken the calls of a round */
-    Calls(ClientHost host, WatchedLane lane, SubmissionMachine machine, LearnerRequests learners, SeededRandom random,
-            Supplier<LogId> presentLog, Runnable afterCalls) {
+    Calls(ClientHost host, WatchedProducer producer, SubmissionMachine machine, LearnerRequests learners,
+            SeededRandom random, Supplier<LogId> presentLog, Runnable afterCalls) {
         this.presentLog = presentLog;
         this.afterCalls = afterCalls;
         this.random = random;
         this.host = host;
-        this.lane = lane;
+        this.producer = producer;
         this.machine = machine;
         this.learners = learners;
     }
@@ -81,8 +81,8 @@ public final class Calls {
     }
 
     /**
-     * Checks that values without keys are told as decided in the order of the calls. {@link WatchedLane} checks that
-     * this is also their order in the session.
+     * Checks that values without keys are told as decided in the order of the calls. {@link WatchedProducer} checks
+     * that this is also their order in the session.
      */
     private Submissions.Outcomes inOrder(int values, Submissions.Outcomes outcomes) {
         long before = withoutKey;
@@ -102,12 +102,12 @@ public final class Calls {
     /** As {@link Submissions#submit(AtomicAppend, Bytes, LogId, Consumer)}. */
     public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome) {
         EncodedAppend encoded = EncodedAppend.of(append, key, log);
-        clear(encoded, valid -> afterRoom(
+        validate(encoded, valid -> afterRoom(
                 () -> queue(nowNanos -> machine.append(new Appending(outcome), encoded.in(valid), nowNanos))),
                 outcome::accept);
     }
 
-    /** A caller may have to wait for {@linkplain Submissions.Room room} between its clearance and its append. */
+    /** A caller may have to wait for {@linkplain Submissions.Room room} between its validation and its append. */
     private void afterRoom(Runnable append) {
         if (random.chance(ROOM_WAIT_SHARE)) {
             host.after(random.between(1, ROOM_WAIT_NANOS_MAX), append);
@@ -123,7 +123,7 @@ public final class Calls {
 
     /** As {@link Submissions#requireStreams}. */
     public void requireStreams(Runnable confirmed, Consumer<AppendOutcome.Impossible> impossible) {
-        clear(null, _ -> confirmed.run(), impossible);
+        validate(null, _ -> confirmed.run(), impossible);
     }
 
     /** As {@link Submissions#check}. */
@@ -131,14 +131,14 @@ public final class Calls {
         queue(nowNanos -> machine.check(new Asking(_ -> {}, answer), log, append, nowNanos));
     }
 
-    private void clear(@Nullable EncodedAppend append, Consumer<LogId> cleared,
+    private void validate(@Nullable EncodedAppend append, Consumer<LogId> validated,
             Consumer<AppendOutcome.Impossible> failed) {
-        LogId covered = machine.clearance().logFor(append, presentLog.get(), servedEnd, host.nowNanos());
+        LogId covered = machine.checkCache().logFor(append, presentLog.get(), servedEnd, host.nowNanos());
         if (covered != null) {
-            cleared.accept(covered);
+            validated.accept(covered);
         } else {
-            Asking caller = new Asking(cleared, answer -> failed.accept(((LearnerAnswer.Denied) answer).outcome()));
-            queue(nowNanos -> machine.clear(caller, append, nowNanos));
+            Asking caller = new Asking(validated, answer -> failed.accept(((LearnerAnswer.Denied) answer).outcome()));
+            queue(nowNanos -> machine.validate(caller, append, nowNanos));
         }
     }
 
@@ -159,14 +159,14 @@ public final class Calls {
         afterCalls.run();
     }
 
-    void outcome(RemoteLane.Outcome told) {
-        lane.outcome(told);
+    void outcome(RemoteProducer.Outcome told) {
+        producer.outcome(told);
         machine.onOutcome(told.firstSerial(), told.count(), told.outcome(), host.nowNanos());
         runEffects();
     }
 
     void output(ClientOutput output) {
-        lane.output(output);
+        producer.output(output);
         machine.onOutput(output, host.nowNanos());
         runEffects();
     }
@@ -182,7 +182,7 @@ public final class Calls {
                 case SubmissionEffect.ValuesEnded ended ->
                         ((Submissions.Outcomes) ended.caller()).accept(ended.first(), ended.count(), ended.outcome());
                 case SubmissionEffect.AppendEnded ended -> ((Appending) ended.caller()).outcome.accept(ended.outcome());
-                case SubmissionEffect.Cleared cleared -> ((Asking) cleared.caller()).cleared.accept(cleared.log());
+                case SubmissionEffect.Validated valid -> ((Asking) valid.caller()).validated.accept(valid.log());
                 case SubmissionEffect.Answered ended -> ((Asking) ended.caller()).answered.accept(ended.answer());
                 case SubmissionEffect.Ask question -> learners.ask(host.host(), question,
                         answer -> queue(nowNanos -> machine.onAnswer(question.number(), answer, nowNanos)));

@@ -11,7 +11,7 @@ import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.LogMirror;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
-import io.synod.submission.ClientLane;
+import io.synod.submission.Producer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ public final class ClientHost {
     private final Shared shared;
     private final SeededRandom random;
     private final List<Application> applications = new ArrayList<>();
-    private final List<Calls> lanes = new ArrayList<>();
+    private final List<Calls> producers = new ArrayList<>();
     private @Nullable Client client;
     private @Nullable UrlConnection connection;
     /** How often the host has gone down. */
@@ -73,14 +73,14 @@ public final class ClientHost {
         return shared.connections != null;
     }
 
-    /** The way by which the library writes in the present life: by URL, or else through the client's first lane. */
+    /** The way by which the library writes in the present life: by URL, or else through the client's first producer. */
     public Calls calls() {
-        return connection == null ? lanes.getFirst() : connection.calls();
+        return connection == null ? producers.getFirst() : connection.calls();
     }
 
-    /** The way to a lane of the present life's client. Production uses only lane 0. */
-    public Calls calls(int lane) {
-        return lanes.get(lane);
+    /** The way to a producer of the present life's client. Production uses only producer 0. */
+    public Calls calls(int producer) {
+        return producers.get(producer);
     }
 
     /** The log that the node is in, which must be up. */
@@ -111,8 +111,8 @@ public final class ClientHost {
     /** A life begins with this client. */
     public void started(Client started) {
         client = started;
-        for (int number = 0; number < started.lanes(); number++) {
-            lanes.add(callsOf(ClientLane.of(started, number), this::presentLog, () -> {}));
+        for (int number = 0; number < started.producers(); number++) {
+            producers.add(callsOf(Producer.of(started, number), this::presentLog, () -> {}));
         }
         if (shared.connections != null) {
             connection = new UrlConnection(this, shared, shared.connections, random.fork("connection " + ends));
@@ -120,9 +120,9 @@ public final class ClientHost {
         applications.forEach(Application::started);
     }
 
-    /** Puts a submission machine and the checks of outcomes on a lane. */
-    Calls callsOf(ClientLane lane, Supplier<LogId> presentLog, Runnable afterCalls) {
-        WatchedLane watched = new WatchedLane(lane, host.id(), shared.log);
+    /** Puts a submission machine and the checks of outcomes on a producer. */
+    Calls callsOf(Producer producer, Supplier<LogId> presentLog, Runnable afterCalls) {
+        WatchedProducer watched = new WatchedProducer(producer, host.id(), shared.log);
         return new Calls(this, watched,
                 shared.machines.submissions(watched, shared.deadlineNanos, presentLog,
                         () -> learners().stream().map(shared.learners::named).toList(), random),
@@ -133,7 +133,7 @@ public final class ClientHost {
     public void down() {
         ends++;
         client = null;
-        lanes.clear();
+        producers.clear();
         if (connection != null) {
             connection.endClaim();
             connection = null;
@@ -144,20 +144,20 @@ public final class ClientHost {
     /** The client hands out something. */
     public void output(Output output) {
         if (output instanceof ClientOutput own) {
-            lanes.get(laneOf(own)).output(own);
+            producers.get(producerOf(own)).output(own);
         } else if (output instanceof EnvelopesNeeded request) {
-            lanes.getFirst().fetch(request);
+            producers.getFirst().fetch(request);
         }
         applications.forEach(application -> application.output(output));
     }
 
-    private static int laneOf(ClientOutput output) {
+    private static int producerOf(ClientOutput output) {
         return switch (output) {
-            case ClientOutput.Decided decided -> decided.lane();
-            case ClientOutput.Refused refused -> refused.lane();
-            case ClientOutput.Unknown unknown -> unknown.lane();
-            case ClientOutput.SessionOpened opened -> opened.lane();
-            case ClientOutput.SessionLost lost -> lost.lane();
+            case ClientOutput.Decided decided -> decided.producer();
+            case ClientOutput.Refused refused -> refused.producer();
+            case ClientOutput.Unknown unknown -> unknown.producer();
+            case ClientOutput.SessionOpened opened -> opened.producer();
+            case ClientOutput.SessionLost lost -> lost.producer();
         };
     }
 }

@@ -1,6 +1,6 @@
 package io.synod.simulation.call;
 
-import io.synod.internal.remote.RemoteLane;
+import io.synod.internal.remote.RemoteProducer;
 import io.synod.learner.relay.SessionReport;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;
@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts a {@link RemoteLane} during one life of an application's host, as the library's threads do. While faults are
- * on, its line breaks at random, and leads to any learner that runs. Each line has another token.
+ * Hosts a {@link RemoteProducer} during one life of an application's host, as the library's threads do. While faults
+ * are on, its line breaks at random, and leads to any learner that runs. Each line has another token.
  */
 public final class UrlConnection {
 
@@ -43,7 +43,7 @@ public final class UrlConnection {
     private final Shared shared;
     private final CallMachines machines;
     private final SeededRandom random;
-    private final RemoteLane lane;
+    private final RemoteProducer producer;
     private final Calls calls;
 
     /** How often, of 1, the line breaks after a message or at a tick. */
@@ -61,8 +61,8 @@ public final class UrlConnection {
         this.machines = ofHosts.machines();
         this.random = random;
         this.breakShare = random.pick(0.002, 0.02, 0.1);
-        this.lane = new RemoteLane(ofHosts.deadlineNanos(), random.fork("secrets"));
-        this.calls = host.callsOf(lane, () -> log, this::round);
+        this.producer = new RemoteProducer(ofHosts.deadlineNanos(), random.fork("secrets"));
+        this.calls = host.callsOf(producer, () -> log, this::round);
         host.after(0, this::tick);
     }
 
@@ -138,29 +138,29 @@ public final class UrlConnection {
         if (channel != null) {
             channel.close();
             channel = null;
-            lane.onChannelEnded();
+            producer.onChannelEnded();
         }
     }
 
     private void round() {
         long nowNanos = host.nowNanos();
-        lane.onRound(nowNanos, () -> "no learner has served in time");
+        producer.onRound(nowNanos, () -> "no learner has served in time");
         while (channel != null && line != null) {
             Line to = line;
-            Bytes entries = lane.nextEntries(nowNanos);
+            Bytes entries = producer.nextEntries(nowNanos);
             if (entries == null) {
                 break;
             }
             channel.send(entries, to.valueBytesMax, (value, hasKey) -> denies(to, value, hasKey) ? "denied" : null);
             perhapsBreak();
         }
-        if (lane.takeStall(nowNanos)) {
+        if (producer.takeStall(nowNanos)) {
             leave("stalls");
         }
-        if (line != null && lane.wantsChannel() && !pausesUntilTick) {
-            channel = shared.channels.open(host.host(), line.learner, lane.claim(nowNanos), this::onReport);
+        if (line != null && producer.wantsChannel() && !pausesUntilTick) {
+            channel = shared.channels.open(host.host(), line.learner, producer.claim(nowNanos), this::onReport);
         }
-        for (RemoteLane.Outcome next = lane.nextOutcome(); next != null; next = lane.nextOutcome()) {
+        for (RemoteProducer.Outcome next = producer.nextOutcome(); next != null; next = producer.nextOutcome()) {
             calls.outcome(next);
         }
     }
@@ -179,7 +179,7 @@ public final class UrlConnection {
                 throw RunFailure.safety("U3", "%s follows the protocol, but is denied: %s", host.host(), detail);
             }
         }
-        machines.onReport(lane, report, host.nowNanos());
+        machines.onReport(producer, report, host.nowNanos());
         if (report.isLast()) {
             endClaim();
         } else {

@@ -177,7 +177,7 @@ public final class AcceptorMirror {
 
     /** Returns the envelopes of a batch that show the same sessions as the envelopes that were sent. */
     private static @Nullable Bytes envelopesLike(Accepted sent, Bytes batch) {
-        EntryReader reader = new EntryReader(Objects.requireNonNull(sent.value()), Levels.LINKS, true);
+        EntryReader reader = new EntryReader(Objects.requireNonNull(sent.value()), Levels.ENVELOPES, true);
         List<SessionId> shown = new ArrayList<>();
         boolean summarized = false;
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {

@@ -47,7 +47,8 @@ public final class TimeCheck {
         long stamp = LogEntry.Timestamp.stampOf(accept.value());
         if (LogEntry.Timestamp.millisOf(stamp) != LogEntry.Timestamp.NONE) {
             checkStamp(accept.instance(), stamp, nowNanos);
-        } else if (level >= Levels.LINKS && new EntryReader(accept.value(), level).next() instanceof LogEntry.Values) {
+        } else if (level >= Levels.TIMESTAMPS
+                && new EntryReader(accept.value(), level).next() instanceof LogEntry.Values) {
             checks.that(stamp == LogEntry.Timestamp.UNKNOWN || level < Levels.BOUND, "C2",
                     "%s proposes values in instance %d without a time, and does not mark them", self,
                     accept.instance());

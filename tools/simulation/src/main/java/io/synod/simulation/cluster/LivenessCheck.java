@@ -105,7 +105,7 @@ public final class LivenessCheck {
         int acceptors = checker.members().acceptorIds().count();
         long agreeing = hosts.stream().filter(host -> isMember(host, RoleType.ACCEPTOR) && host.isUp()
                 && acceptorStores.isIntact(host.id(), start) && (host.id() != 0 || acceptors == 1)).count();
-        return checker.level() >= Levels.LINKS && agreeing > acceptors / 2;
+        return checker.level() >= Levels.TIMESTAMPS && agreeing > acceptors / 2;
     }
 
     /** Whether the log could have a time, but has none in any instance after the given one. */

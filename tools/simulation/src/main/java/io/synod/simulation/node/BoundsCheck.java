@@ -83,8 +83,8 @@ public final class BoundsCheck {
             bound(host, "bytes in the window", view.windowBytes(), roleFactory.learnerWindowBytesMax());
         }
         if (hosted.client() != null) {
-            for (ClientView.LaneView lane : hosted.client().view(host.localNanos()).lanes()) {
-                bound(host, "values waiting in a lane", lane.waiting(), roleFactory.clientQueueMax());
+            for (ClientView.ProducerView producer : hosted.client().view(host.localNanos()).lanes()) {
+                bound(host, "values waiting in a producer", producer.waiting(), roleFactory.clientQueueMax());
             }
         }
     }

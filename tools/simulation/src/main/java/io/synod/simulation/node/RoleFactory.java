@@ -122,7 +122,7 @@ public final class RoleFactory {
                 : defaults;
     }
 
-    /** How many values wait in a lane of a client at most. */
+    /** How many values wait in a producer of a client at most. */
     int clientQueueMax() {
         return cluster.tight() ? CLIENT_QUEUE_TIGHT_MAX : CLIENT_QUEUE_MAX;
     }
@@ -280,7 +280,7 @@ public final class RoleFactory {
                         .withWindow(cluster.learnerWindow(), LEARNER_WINDOW_BYTES))
                 .withProposer(proposers.get(index % proposers.size()).id())
                 .withQueue(clientQueueMax(), 8 << 20)
-                .withLanes(cluster.lanes())
+                .withProducers(cluster.producers())
                 .withWindow(cluster.clientWindow(), 1 << 20)
                 .withDatagramBytesMax(cluster.datagramBytesMax())
                 .withValueBytesMax(cluster.valueBytesMax())

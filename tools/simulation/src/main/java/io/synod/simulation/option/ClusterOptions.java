@@ -18,7 +18,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param heartbeatNanos the interval of heartbeats and beacons; other times follow from it
  * @param sessionFloor the smallest bounds of the session table that are allowed, all that clients rely on
  * @param sessionLimits the bounds of the session table that the log is formed with
- * @param lanes how many sessions each client holds
+ * @param producers how many sessions each client holds
  * @param clientWindow how many values a client has outstanding at most
  * @param valuesPerInstanceMax how many values the leader puts into an instance
  * @param inFlightMax how many instances the leader has in flight
@@ -47,7 +47,7 @@ public record ClusterOptions(
         long heartbeatNanos,
         SessionLimits sessionFloor,
         SessionLimits sessionLimits,
-        int lanes,
+        int producers,
         int clientWindow,
         int valuesPerInstanceMax,
         int inFlightMax,

@@ -27,7 +27,7 @@ public final class LogMirror {
     private final List<List<ReferenceSessions.Delivery>> deliveries = new ArrayList<>();
     /** The consumers after each instance. */
     private final List<Map<String, LogPosition>> consumers = new ArrayList<>();
-    private final List<List<SubmittedAppends.Turn>> turns = new ArrayList<>();
+    private final List<List<SubmittedAppends.Judgement>> judgements = new ArrayList<>();
 
     public LogMirror(Quorums quorums, Checks checks) {
         this.decided = new DecidedLog(quorums, checks);
@@ -44,7 +44,7 @@ public final class LogMirror {
         sessions = new ReferenceSessions(checks);
         deliveries.clear();
         consumers.clear();
-        turns.clear();
+        judgements.clear();
         appends.continueAfter(0);
         erasures.continueAfter(0, Set.of());
         erasedBytes.forgetAll();
@@ -56,7 +56,7 @@ public final class LogMirror {
         submitted.continueAfter(last);
         deliveries.subList((int) last, deliveries.size()).clear();
         consumers.subList((int) last, consumers.size()).clear();
-        turns.subList((int) last, turns.size()).clear();
+        judgements.subList((int) last, judgements.size()).clear();
         appends.continueAfter(last);
         sessions = new ReferenceSessions(checks);
         for (long instance = 1; instance <= last; instance++) {
@@ -140,9 +140,9 @@ public final class LogMirror {
 
     /** Gives each append that is judged in an instance, and its verdict. All up to there must be decided. */
     public void forEachJudged(long instance, BiConsumer<AtomicAppend, SubmittedAppends.Verdict> action) {
-        for (SubmittedAppends.Turn turn : turns.get((int) instance - 1)) {
-            if (turn.verdict() == SubmittedAppends.Verdict.HELD || turn.verdict().isConflict()) {
-                action.accept(turn.append(), turn.verdict());
+        for (SubmittedAppends.Judgement judgement : judgements.get((int) instance - 1)) {
+            if (judgement.verdict() == SubmittedAppends.Verdict.HELD || judgement.verdict().isConflict()) {
+                action.accept(judgement.append(), judgement.verdict());
             }
         }
     }
@@ -160,8 +160,8 @@ public final class LogMirror {
             deliveries.add(next);
             erasures.decided(instance, decided.decided(instance), next, sessions);
             consumers.add(sessions.streams().consumers());
-            turns.add(List.copyOf(sessions.turns()));
-            sessions.turns().forEach(appends::turned);
+            judgements.add(List.copyOf(sessions.judgements()));
+            sessions.judgements().forEach(appends::turned);
             for (int index = 0; index < next.size(); index++) {
                 ReferenceSessions.Delivery delivery = next.get(index);
                 if (!delivery.isOfAppend()) {

@@ -10,7 +10,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ValueBlocks;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.simulation.failure.Checks;
-import io.synod.simulation.reference.SubmittedAppends.Turn;
+import io.synod.simulation.reference.SubmittedAppends.Judgement;
 import io.synod.simulation.reference.SubmittedAppends.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ public final class ReferenceSessions {
     private final ReferenceStreams streams;
     /** By key; it counts only while the key is remembered. */
     private final Map<Bytes, First> firsts = new HashMap<>();
-    private final List<Turn> turns = new ArrayList<>();
+    private final List<Judgement> judgements = new ArrayList<>();
     /** By key, the instance in which a value last took the key. */
     private final Map<Bytes, Long> takenIn = new HashMap<>();
     private final Map<Slot, Long> retries = new HashMap<>();
@@ -89,8 +89,8 @@ public final class ReferenceSessions {
     }
 
     /** The appends that had their turn in the last instance. */
-    List<Turn> turns() {
-        return turns;
+    List<Judgement> judgements() {
+        return judgements;
     }
 
     /** The values whose turn in the last instance found their key taken, with the instance that had taken it. */
@@ -119,7 +119,7 @@ public final class ReferenceSessions {
     public List<Delivery> apply(long instance, Bytes batch) {
         List<Delivery> deliveries = new ArrayList<>();
         now = instance;
-        turns.clear();
+        judgements.clear();
         retries.clear();
         noteLevel(batch);
         keys.values().removeIf(used -> instance - used > limits.expiryInstances());
@@ -145,13 +145,13 @@ public final class ReferenceSessions {
     }
 
     private void noteLevel(Bytes batch) {
-        EntryReader reader = new EntryReader(batch, Levels.LINKS);
+        EntryReader reader = new EntryReader(batch, Levels.LEVEL_MARKS);
         if (now == 1 && reader.next() instanceof LogEntry.Genesis && reader.next() instanceof LogEntry.LevelMark) {
             streamsFrom = 1;
             overlooksFrom = reader.next() instanceof LogEntry.LevelMark ? 1 : overlooksFrom;
         }
         LogEntry.Members change = LogEntry.Members.in(batch);
-        if (streamsFrom == Long.MAX_VALUE && change != null && change.next().level() >= Levels.LINKS) {
+        if (streamsFrom == Long.MAX_VALUE && change != null && change.next().level() >= Levels.STREAMS) {
             streamsFrom = now + change.distance();
         }
         if (overlooksFrom == Long.MAX_VALUE && change != null && change.next().level() >= Levels.BOUND) {
@@ -230,21 +230,21 @@ public final class ReferenceSessions {
     /** Returns what an append delivers: all its values, or none. */
     private List<Bytes> takeTurn(AtomicAppend append, Bytes submitted, Bytes key, LogPosition position) {
         if (!hasStreams()) {
-            turns.add(new Turn(submitted, now, Verdict.NOT_JUDGED, position));
+            judgements.add(new Judgement(submitted, now, Verdict.NOT_JUDGED, position));
             return isFirst(key) ? List.of(submitted) : List.of();
         }
         streams.turnAt(position);
         if (append.hasKey() && keys.containsKey(key)) {
             keys.putLast(key, now);
             First first = firsts.get(key);
-            turns.add(first != null && SubmittedAppends.areAlike(append, first.append)
-                    ? new Turn(submitted, now, Verdict.REPEATED, first.position,
+            judgements.add(first != null && SubmittedAppends.areAlike(append, first.append)
+                    ? new Judgement(submitted, now, Verdict.REPEATED, first.position,
                             !first.overlooksHeaders && !SubmittedAppends.areSame(append, first.append))
-                    : new Turn(submitted, now, Verdict.KEY_TAKEN, position));
+                    : new Judgement(submitted, now, Verdict.KEY_TAKEN, position));
             return List.of();
         }
         Verdict verdict = streams.judge(append, limits.keysMax());
-        turns.add(new Turn(submitted, now, verdict, position));
+        judgements.add(new Judgement(submitted, now, verdict, position));
         if (verdict != Verdict.HELD) {
             return List.of();
         }

@@ -51,15 +51,15 @@ public final class SubmittedAppends {
     }
 
     /**
-     * The turn of an append.
+     * What became of an append when it was next in its session.
      *
      * @param submitted its bytes
      * @param position where its first value stands, or would; of a repeat, where that of the first under its key does
      * @param mayCountAsAnother whether it repeats an append from below protocol level 4, but has other headers
      */
-    record Turn(Bytes submitted, long instance, Verdict verdict, LogPosition position, boolean mayCountAsAnother) {
+    record Judgement(Bytes submitted, long instance, Verdict verdict, LogPosition position, boolean mayCountAsAnother) {
 
-        Turn(Bytes submitted, long instance, Verdict verdict, LogPosition position) {
+        Judgement(Bytes submitted, long instance, Verdict verdict, LogPosition position) {
             this(submitted, instance, verdict, position, false);
         }
 
@@ -77,7 +77,7 @@ public final class SubmittedAppends {
         private final AtomicAppend append;
         private final Bytes bytes;
         /** One at most in each log. */
-        private final List<Turn> turns = new ArrayList<>(1);
+        private final List<Judgement> judgements = new ArrayList<>(1);
         private long turnInPresentLog;
         private boolean isRefused;
 
@@ -98,14 +98,14 @@ public final class SubmittedAppends {
             return bytes;
         }
 
-        private boolean had(Predicate<Turn> turn) {
-            return turns.stream().anyMatch(turn);
+        private boolean had(Predicate<Judgement> judged) {
+            return judgements.stream().anyMatch(judged);
         }
 
         @Override
         public String toString() {
             return "append " + serial + " (" + append.conditions() + ", " + append.moves() + "; in the log "
-                    + turns.stream().map(turn -> turn.verdict + " at " + turn.position).toList() + ")";
+                    + judgements.stream().map(judged -> judged.verdict + " at " + judged.position).toList() + ")";
         }
     }
 
@@ -175,22 +175,23 @@ public final class SubmittedAppends {
         isOfLearner = expected;
     }
 
-    void turned(Turn turn) {
-        Attempt attempt = byBytes.get(turn.submitted);
-        if (attempt == null && isOfLearner.test(turn.append())) {
+    void turned(Judgement judged) {
+        Attempt attempt = byBytes.get(judged.submitted);
+        if (attempt == null && isOfLearner.test(judged.append())) {
             return;
         }
         if (attempt == null) {
-            throw RunFailure.safety("S8", "instance %d has an append that nobody submitted", turn.instance);
+            throw RunFailure.safety("S8", "instance %d has an append that nobody submitted", judged.instance);
         }
-        checks.that(attempt.turnInPresentLog == 0, "S8", "%s has another turn in instance %d", attempt, turn.instance);
-        attempt.turnInPresentLog = turn.instance;
-        attempt.turns.add(turn);
-        checks.that(!attempt.isRefused || turn.verdict != Verdict.HELD, "T7", "%s was refused before", attempt);
-        if ((turn.verdict == Verdict.HELD || turn.verdict.isConflict()) && takenKeys.contains(attempt.key)) {
+        checks.that(attempt.turnInPresentLog == 0, "S8", "%s has another turn in instance %d", attempt,
+                judged.instance);
+        attempt.turnInPresentLog = judged.instance;
+        attempt.judgements.add(judged);
+        checks.that(!attempt.isRefused || judged.verdict != Verdict.HELD, "T7", "%s was refused before", attempt);
+        if ((judged.verdict == Verdict.HELD || judged.verdict.isConflict()) && takenKeys.contains(attempt.key)) {
             forgottenKeys.add(attempt.key);
         }
-        if (turn.verdict == Verdict.HELD) {
+        if (judged.verdict == Verdict.HELD) {
             values += attempt.append.values().size();
             takenKeys.add(attempt.key);
         }
@@ -205,9 +206,9 @@ public final class SubmittedAppends {
     /** Notes that a user was told where an append stands. */
     public void decided(Attempt attempt, LogPosition position) {
         checks.that(
-                attempt.had(turn -> turn.verdict.isInTheLog() && turn.position.equals(position))
+                attempt.had(judged -> judged.verdict.isInTheLog() && judged.position.equals(position))
                         || heldBeside(attempt).anyMatch(other -> areAlike(attempt.append, other.append)
-                                && other.had(turn -> turn.position.equals(position))),
+                                && other.had(judged -> judged.position.equals(position))),
                 "T4", "a user was told that %s stands at %s", attempt, position);
         count(attempt);
     }
@@ -216,14 +217,14 @@ public final class SubmittedAppends {
     public void refused(Attempt attempt, RefusalReason reason) {
         attempt.isRefused = true;
         boolean isTrue = switch (reason) {
-            case CONFLICT -> attempt.had(turn -> turn.verdict.isConflict());
+            case CONFLICT -> attempt.had(judged -> judged.verdict.isConflict());
             case KEY_OF_ANOTHER_VALUE ->
-                    attempt.had(turn -> turn.verdict == Verdict.KEY_TAKEN || turn.verdict == Verdict.NOT_JUDGED
-                            || turn.mayCountAsAnother)
+                    attempt.had(judged -> judged.verdict == Verdict.KEY_TAKEN || judged.verdict == Verdict.NOT_JUDGED
+                            || judged.mayCountAsAnother)
                             || heldBeside(attempt).anyMatch(other -> !areSame(attempt.append, other.append));
             default -> true;
         };
-        checks.that(isTrue && !attempt.had(turn -> turn.verdict == Verdict.HELD), "T7",
+        checks.that(isTrue && !attempt.had(judged -> judged.verdict == Verdict.HELD), "T7",
                 "a user was told %s of %s", reason, attempt);
         count(attempt);
     }
@@ -235,12 +236,12 @@ public final class SubmittedAppends {
     private Stream<Attempt> heldBeside(Attempt attempt) {
         return attempts.stream().filter(other -> other.append.hasKey() && other.key.equals(attempt.key)
                 && other.had(held -> held.verdict == Verdict.HELD
-                        && attempt.had(turn -> turn.instance == held.instance)));
+                        && attempt.had(judged -> judged.instance == held.instance)));
     }
 
     private void count(Attempt attempt) {
-        if (!attempt.turns.isEmpty()) {
-            told.merge(attempt.turns.getLast().verdict, 1L, Long::sum);
+        if (!attempt.judgements.isEmpty()) {
+            told.merge(attempt.judgements.getLast().verdict, 1L, Long::sum);
         }
     }
 }

@@ -115,7 +115,7 @@ public final class User implements Application {
         }
         boolean usesStreams = load.streams() > 0 && asking < ASKING_MAX && events.nowNanos() >= streamsFromNanos;
         for (int callers = usesStreams ? random.pick(1, 1, 2, 4) : 1; callers > 0; callers--) {
-            Calls calls = host.writesByUrl() && random.chance(URL_SHARE) ? host.calls() : someLane();
+            Calls calls = host.writesByUrl() && random.chance(URL_SHARE) ? host.calls() : someProducer();
             if (usesStreams && random.chance(0.7) && openCount() < OPEN_MAX) {
                 append(calls);
             } else if (usesStreams && random.chance(0.3)) {
@@ -130,8 +130,8 @@ public final class User implements Application {
         }
     }
 
-    private Calls someLane() {
-        return host.calls(random.between(0, host.client().lanes() - 1));
+    private Calls someProducer() {
+        return host.calls(random.between(0, host.client().producers() - 1));
     }
 
     private void append(Calls calls) {
@@ -172,7 +172,7 @@ public final class User implements Application {
     /** The same with the given lengths, in bytes. */
     public void submit(int count, IntSupplier lengths) {
         if (isUp && count > 0) {
-            submit(someLane(), count, lengths, false);
+            submit(someProducer(), count, lengths, false);
         }
     }
 

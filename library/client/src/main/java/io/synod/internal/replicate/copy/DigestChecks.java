@@ -3,7 +3,7 @@ package io.synod.internal.replicate.copy;
 import io.synod.internal.Failure;
 import io.synod.internal.replicate.notice.Notice;
 import io.synod.internal.replicate.object.ObjectMachine;
-import io.synod.internal.replicate.snapshot.SnapshotTurns;
+import io.synod.internal.replicate.snapshot.SnapshotElection;
 import io.synod.internal.state.format.Fingerprint;
 import io.synod.internal.state.memory.Spool;
 import io.synod.protocol.LogId;
@@ -44,7 +44,7 @@ final class DigestChecks {
     private final CopyParts parts;
     private final ObjectMachine<?> machine;
     private final SnapshotSchedule schedule;
-    private final SnapshotTurns turns;
+    private final SnapshotElection election;
     private final long intervalNanos;
 
     private long comparedNanos;
@@ -76,12 +76,12 @@ final class DigestChecks {
         this.intervalNanos = INTERVAL_NANOS + random.nextLong(INTERVAL_NANOS / 2);
         this.checkedNanos = parts.nowNanos();
         this.comparedNanos = checkedNanos;
-        this.turns = new SnapshotTurns(random, checkedNanos);
+        this.election = new SnapshotElection(random, checkedNanos);
     }
 
     /** Says that the application has called this copy. Any thread may call it. */
     void onCall() {
-        turns.onCall();
+        election.onCall();
     }
 
     /** Says that nobody calls this copy any more. */
@@ -91,7 +91,7 @@ final class DigestChecks {
 
     /** Says that all copies were asked for a snapshot. */
     void onSnapshotWanted() {
-        turns.onKnownToAll();
+        election.onKnownToAll();
         schedule.require();
     }
 
@@ -118,7 +118,7 @@ final class DigestChecks {
         isDue = true;
         withState |= check.withState();
         if (check.storesSnapshot()) {
-            turns.onTaken();
+            election.onTaken();
         }
         if (caller == parts.caller()) {
             storesSnapshot |= check.storesSnapshot() && !hasYielded;
@@ -178,7 +178,7 @@ final class DigestChecks {
             return true;
         }
         Long other = taker;
-        return other != null && (!turns.isCalled() || parts.nowNanos() - comparedNanos > UNCOMPARED_NANOS_MAX
+        return other != null && (!election.isCalled() || parts.nowNanos() - comparedNanos > UNCOMPARED_NANOS_MAX
                 && parts.agreement().picks(instance, other));
     }
 
@@ -222,7 +222,7 @@ final class DigestChecks {
 
     /** Ends the checks that are complete or overdue. Returns the instance at which this copy is wrong; 0 if at none. */
     long judge(long nowNanos) {
-        turns.tick(nowNanos);
+        election.tick(nowNanos);
         int others = parts.agreement().countOthers();
         DigestAgreement.Verdict verdict = parts.agreement().judge(nowNanos);
         if (parts.agreement().countOthers() < others) {
@@ -253,7 +253,7 @@ final class DigestChecks {
     /** Returns whether no check or snapshot is under way or about to be, and no calls need to be counted. */
     boolean isIdle(long nowNanos) {
         return !isAsked && !parts.agreement().isBusy() && !schedule.isPending(nowNanos)
-                && !(machine.isLarge() && turns.isCalled());
+                && !(machine.isLarge() && election.isCalled());
     }
 
     /** Asks for a check if one is due. */
@@ -263,7 +263,7 @@ final class DigestChecks {
             return;
         }
         schedule.lookIfOwed(nowNanos);
-        boolean stores = schedule.isDue(nowNanos) && machine.isWhole() && isTurnToStore(nowNanos);
+        boolean stores = schedule.isDue(nowNanos) && machine.isWhole() && isElectedToStore(nowNanos);
         if (stores || isWanted || parts.agreement().needsCheck() || areCommandsDue(nowNanos)) {
             isAsked = true;
             askedNanos = nowNanos;
@@ -277,14 +277,14 @@ final class DigestChecks {
         return uncheckedCommands > 0 && nowNanos - checkedNanos > intervalNanos * (isTrickle ? TRICKLE_INTERVALS : 1);
     }
 
-    private boolean isTurnToStore(long nowNanos) {
+    private boolean isElectedToStore(long nowNanos) {
         if (isClosing || !machine.isLarge() || !parts.agreement().hasOthers()) {
             return true;
         }
-        SnapshotTurns.Step step = turns.next(schedule.mayOtherBeBusy(nowNanos), nowNanos);
-        if (step == SnapshotTurns.Step.OFFER) {
+        SnapshotElection.Step step = election.next(schedule.mayOtherBeBusy(nowNanos), nowNanos);
+        if (step == SnapshotElection.Step.OFFER) {
             parts.submit(new Notice.SnapshotOffer());
         }
-        return step == SnapshotTurns.Step.TAKE;
+        return step == SnapshotElection.Step.TAKE;
     }
 }

@@ -27,20 +27,21 @@ final class Healer {
     private static final Logger logger = Logger.of(Healer.class);
 
     private final StoreHealing store;
-    private final StoreTurn turn;
+    private final MaintenanceLock lock;
     private final ErasureWalk erasures;
     private final PeerHoldings holdings;
     private final BooleanSupplier mayGrow;
     private final LearnerSettings.Storing storing;
     private final AtomicLong instances = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
-    /** Only the thread that has the turn uses it. */
+    /** Only the thread that has the lock uses it. */
     private final ProgressLog growing;
 
     /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    Healer(StoreHealing store, StoreTurn turn, ErasureWalk erasures, PeerHoldings holdings, BooleanSupplier mayGrow) {
+    Healer(StoreHealing store, MaintenanceLock lock, ErasureWalk erasures, PeerHoldings holdings,
+            BooleanSupplier mayGrow) {
         this.store = store;
-        this.turn = turn;
+        this.lock = lock;
         this.erasures = erasures;
         this.holdings = holdings;
         this.mayGrow = mayGrow;
@@ -72,7 +73,7 @@ final class Healer {
     boolean take(HealingStep step, String name, Source source) throws IOException, InterruptedException {
         LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
         bytes.addAndGet(part.bytes());
-        return turn.take(() -> {
+        return lock.withLock(() -> {
             boolean isEarlier = step.range().last() < holdings.own().first();
             if (isEarlier) {
                 erasures.index().onGrowing();
@@ -91,7 +92,7 @@ final class Healer {
 
     /** Returns whether the store has some instances. It reads them, since it may have damage that nobody has met. */
     boolean isVerified(InstanceRanges wanted) throws IOException, InterruptedException {
-        return holds(wanted) && turn.take(() -> {
+        return holds(wanted) && lock.withLock(() -> {
             for (InstanceRanges open = wanted; !open.isEmpty() && holds(wanted);) {
                 open = open.above(store.check(open.first()).covered().last());
             }

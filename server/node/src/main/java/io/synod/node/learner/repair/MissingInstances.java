@@ -61,7 +61,7 @@ public final class MissingInstances implements Need {
     private final Map<String, CopySource> remnants = new ConcurrentSkipListMap<>();
 
     /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    public MissingInstances(ErasureWalk learner, StoreTurn turn, PeerHoldings holdings, PeerCalls calls,
+    public MissingInstances(ErasureWalk learner, MaintenanceLock lock, PeerHoldings holdings, PeerCalls calls,
             CatchUpClient catchUp, Opener opener, BooleanSupplier mayGrow) {
         this.learner = learner;
         this.log = learner.log();
@@ -69,7 +69,7 @@ public final class MissingInstances implements Need {
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = new Healer(Objects.requireNonNull(learner.healing()), turn, learner, holdings, mayGrow);
+        this.healer = new Healer(Objects.requireNonNull(learner.healing()), lock, learner, holdings, mayGrow);
     }
 
     /** Opens the remnants in the learner's data directory, before the start. */

@@ -27,7 +27,7 @@ public record LibraryWrites(LogHost host, boolean ordersKeys) implements WriteDo
             return burst;
         }
         String session = "the burst of " + burst.getFirst().values().getFirst().id();
-        return burst.stream().map(write -> write.inTurn(session, Writes.numberOf(write))).toList();
+        return burst.stream().map(write -> write.inSession(session, Writes.numberOf(write))).toList();
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class SubmitDoor implements Door {
         steps++;
         for (int line = 0; line < LINES_A_STEP; line++) {
             Write write = writes.value(streams);
-            running.feed(write.inTurn(user.name + "/" + processes, Writes.numberOf(write)));
+            running.feed(write.inSession(user.name + "/" + processes, Writes.numberOf(write)));
         }
         return running.awaitAcknowledged(OUTCOMES_MAX);
     }

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered sequence of a client's values. A lane uses one session at a time. {@link OutstandingValues} keeps the
+ * An ordered sequence of a client's values. A producer uses one session at a time. {@link OutstandingValues} keeps the
  * values, and {@link BlockSender} sends them.
  *
  * <pre>
@@ -33,18 +33,18 @@ import org.jspecify.annotations.Nullable;
  *     +---------- ended or lost ---------+------------------------------------+
  * </pre>
  */
-final class Lane {
+final class DatagramProducer {
 
-    /** The state of the lane's session. */
+    /** The state of the producer's session. */
     enum State {
-        /** The lane has no session, and has not asked for a session. */
+        /** The producer has no session, and has not asked for a session. */
         IDLE,
-        /** The lane has sent the log entry that opens a session. */
+        /** The producer has sent the log entry that opens a session. */
         OPENING,
         OPEN,
         /**
-         * The session cannot continue. Its oldest block was refused as too large or malformed, and the lane has sent
-         * the log entry that closes the session. Once that entry is delivered, the client knows for certain which
+         * The session cannot continue. Its oldest block was refused as too large or malformed, and the producer has
+         * sent the log entry that closes the session. Once that entry is delivered, the client knows for certain which
          * values of the session were delivered.
          */
         CLOSING
@@ -77,7 +77,7 @@ final class Lane {
     private long movesSeen;
     private long lastRoundNanos = Long.MIN_VALUE;
 
-    Lane(
+    DatagramProducer(
             int index,
             ClientSettings settings,
             ClientRules rules,
@@ -118,7 +118,7 @@ final class Lane {
         return nonceLow;
     }
 
-    /** Returns how many more values the lane's queue can take now. */
+    /** Returns how many more values the producer's queue can take now. */
     private int room() {
         return outstanding.waitingBytes() >= settings.queueBytesMax()
                 ? 0
@@ -204,7 +204,9 @@ final class Lane {
         sender.reset();
     }
 
-    /** Gives delivered values their outcomes. Returns false if they are not the values that the lane expected next. */
+    /**
+     * Gives delivered values their outcomes. Returns false if they are not the values that the producer expected next.
+     */
     boolean onDelivered(ValueRun run, long instance, LogId logId, long nowNanos, Effects effects) {
         Locator.Question question = ask(run, instance, logId, nowNanos, effects);
         OutstandingValues.Place place =
@@ -220,10 +222,10 @@ final class Lane {
     }
 
     /**
-     * Asks one of the cluster's learners for any facts that the lane still needs to report the outcome of a run
-     * (consecutive values that were delivered together). For a value with an idempotency key, the lane asks which value
-     * was delivered under that key. For other values, it asks for the index of the run's first value, if that index is
-     * unknown. Returns null if nothing is missing.
+     * Asks one of the cluster's learners for any facts that the producer still needs to report the outcome of a run
+     * (consecutive values that were delivered together). For a value with an idempotency key, the producer asks which
+     * value was delivered under that key. For other values, it asks for the index of the run's first value, if that
+     * index is unknown. Returns null if nothing is missing.
      */
     private Locator.@Nullable Question ask(ValueRun run, long instance, LogId logId, long nowNanos, Effects effects) {
         Block block = outstanding.blocks().peekFirst();
@@ -415,8 +417,8 @@ final class Lane {
         outstanding.outcomes().release(effects);
     }
 
-    ClientView.LaneView view() {
-        return new ClientView.LaneView(
+    ClientView.ProducerView view() {
+        return new ClientView.ProducerView(
                 state.name(),
                 session.equals(NO_SESSION) ? null : session,
                 outstanding.waitingValues(),
@@ -424,7 +426,10 @@ final class Lane {
                 sender.windowValues());
     }
 
-    /** Stops the lane. If no values are outstanding, the lane closes its session instead of leaving it to expire. */
+    /**
+     * Stops the producer. If no values are outstanding, the producer closes its session instead of leaving it to
+     * expire.
+     */
     void onStop(Effects effects) {
         outstanding.outcomes().releaseAll(effects);
         if (state == State.OPEN && outstanding.isEmpty()) {
@@ -438,8 +443,8 @@ final class Lane {
     }
 
     /**
-     * Closes the session because the client is idle. The lane opens a new session when the next value is submitted to
-     * the client.
+     * Closes the session because the client is idle. The producer opens a new session when the next value is submitted
+     * to the client.
      */
     void leave(Effects effects) {
         onStop(effects);
@@ -449,7 +454,7 @@ final class Lane {
 
     private void requireState(State expected, State next) {
         if (state != expected) {
-            throw new IllegalStateException("lane " + index + " cannot go from " + state + " to " + next);
+            throw new IllegalStateException("producer " + index + " cannot go from " + state + " to " + next);
         }
     }
 }

@@ -10,16 +10,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(20)
-class StreamTurnsTests {
+class UpdateQueueTests {
 
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Duration SOON = Duration.ofMillis(50);
 
-    /** Takes a turn on another thread, and returns once that thread waits or has ended. */
-    private static Future<String> heritageOf(StreamTurns<String> turns, String... streams) {
+    /** Takes a permit on another thread, and returns once that thread waits or has ended. */
+    private static Future<String> heritageOf(UpdateQueue<String> queue, String... streams) {
         FutureTask<String> task = new FutureTask<>(() -> {
-            try (var turn = turns.take(List.of(streams))) {
-                return String.valueOf(turn.heritage());
+            try (var permit = queue.take(List.of(streams))) {
+                return String.valueOf(permit.heritage());
             }
         });
         Thread thread = Thread.ofPlatform().daemon().start(task);
@@ -31,36 +31,36 @@ class StreamTurnsTests {
 
     @Test
     void onlyAWaitingUpdateOfTheSameStreamsInherits() throws Exception {
-        StreamTurns<String> turns = new StreamTurns<>(NEVER, NEVER);
+        UpdateQueue<String> queue = new UpdateQueue<>(NEVER, NEVER);
         Future<String> same;
         Future<String> overlapping;
-        try (var first = turns.take(List.of("a", "b"))) {
-            same = heritageOf(turns, "a", "b");
-            overlapping = heritageOf(turns, "c", "b");
-            assertThat(heritageOf(turns, "d").get()).isEqualTo("null");
+        try (var first = queue.take(List.of("a", "b"))) {
+            same = heritageOf(queue, "a", "b");
+            overlapping = heritageOf(queue, "c", "b");
+            assertThat(heritageOf(queue, "d").get()).isEqualTo("null");
             assertThat(List.of(same, overlapping)).noneMatch(Future::isDone);
             first.leave("history");
         }
-        assertThat(List.of(same.get(), overlapping.get(), heritageOf(turns, "a", "b").get()))
+        assertThat(List.of(same.get(), overlapping.get(), heritageOf(queue, "a", "b").get()))
                 .containsExactly("history", "null", "null");
     }
 
     @Test
     void aHungUpdateHoldsNobodyUpForLong() throws Exception {
-        for (var turns : List.of(new StreamTurns<String>(SOON, NEVER), new StreamTurns<String>(NEVER, SOON))) {
-            try (var hung = turns.take(List.of("a"))) {
+        for (var queue : List.of(new UpdateQueue<String>(SOON, NEVER), new UpdateQueue<String>(NEVER, SOON))) {
+            try (var hung = queue.take(List.of("a"))) {
                 hung.leave("unfinished");
-                assertThat(heritageOf(turns, "a").get()).isEqualTo("null");
+                assertThat(heritageOf(queue, "a").get()).isEqualTo("null");
             }
         }
     }
 
     @Test
     void anUpdateWithinAnUpdateDoesNotWaitForItself() throws Exception {
-        StreamTurns<String> turns = new StreamTurns<>(NEVER, NEVER);
-        try (var _ = turns.take(List.of("a"))) {
-            turns.take(List.of("a")).close();
-            assertThat(heritageOf(turns, "a")).isNotDone();
+        UpdateQueue<String> queue = new UpdateQueue<>(NEVER, NEVER);
+        try (var _ = queue.take(List.of("a"))) {
+            queue.take(List.of("a")).close();
+            assertThat(heritageOf(queue, "a")).isNotDone();
         }
     }
 }

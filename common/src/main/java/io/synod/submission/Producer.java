@@ -10,11 +10,11 @@ import io.synod.protocol.entry.EnvelopePage;
 import java.util.List;
 
 /**
- * The lane of a {@link Client} to which a {@link SubmissionMachine} submits. A lane is an ordered sequence of values
- * with its own session. All callers of a machine use one lane, so that their values can share log entries and
- * datagrams. Only the thread that runs the client may call these methods.
+ * The producer of a {@link Client} to which a {@link SubmissionMachine} submits. A producer is an ordered sequence of
+ * values with its own session. All callers of a machine use one producer, so that their values can share log entries
+ * and datagrams. Only the thread that runs the client may call these methods.
  */
-public interface ClientLane {
+public interface Producer {
 
     /** As {@link Client#submit(int, List, long)}. */
     Admission submit(List<Bytes> values, long nowNanos);
@@ -28,7 +28,7 @@ public interface ClientLane {
     /** As {@link Client#next}, if the client is in the given log; otherwise 0. */
     long nextIn(LogId log);
 
-    /** As {@link Client#enableCatchUp}. A lane without a learner of its own never has to catch up. */
+    /** As {@link Client#enableCatchUp}. A producer without a learner of its own never has to catch up. */
     default void enableCatchUp() {}
 
     /** As {@link Client#onEnvelopes}. */
@@ -37,17 +37,17 @@ public interface ClientLane {
     /** As {@link Client#onNoEnvelopes}. */
     default void onNoEnvelopes(EnvelopesNeeded request, String why) {}
 
-    /** Returns the lane of a client that has the given number, from 0. */
-    static ClientLane of(Client client, int lane) {
-        return new ClientLane() {
+    /** Returns the producer of a client that has the given number, from 0. */
+    static Producer of(Client client, int producer) {
+        return new Producer() {
             @Override
             public Admission submit(List<Bytes> values, long nowNanos) {
-                return client.submit(lane, values, nowNanos);
+                return client.submit(producer, values, nowNanos);
             }
 
             @Override
             public Admission submit(ValueKey key, Bytes value, long nowNanos) {
-                return client.submit(lane, key, value, nowNanos);
+                return client.submit(producer, key, value, nowNanos);
             }
 
             @Override

@@ -21,7 +21,7 @@ import org.HdrHistogram.Histogram;
  * @param p99Millis of the time from an operation's first attempt to its success
  * @param length the mean number of events in the history of a successful operation
  */
-record Turn(double perSecond, double p99Millis, double length) {
+record Trial(double perSecond, double p99Millis, double length) {
 
     /** One try of an operation. */
     interface Attempt {
@@ -29,8 +29,8 @@ record Turn(double perSecond, double p99Millis, double length) {
         /**
          * Returns the length of the history, or -1 if the operation must be tried again.
          *
-         * @param number counts the turn's operations as they begin
-         * @param done how many operations of the turn have succeeded
+         * @param number counts the trial's operations as they begin
+         * @param done how many operations of the trial have succeeded
          */
         int make(int caller, long number, long done) throws SQLException, InterruptedException;
     }
@@ -40,7 +40,7 @@ record Turn(double perSecond, double p99Millis, double length) {
     }
 
     /** Begins operations until the time or the count is reached, and waits for the success of each. */
-    static Turn run(int callers, Span time, long operationsMax, Attempt attempt) throws InterruptedException {
+    static Trial run(int callers, Span time, long operationsMax, Attempt attempt) throws InterruptedException {
         Histogram nanos = new ConcurrentHistogram(TimeUnit.HOURS.toNanos(1), 3);
         AtomicLong begun = new AtomicLong();
         AtomicLong done = new AtomicLong();
@@ -63,7 +63,7 @@ record Turn(double perSecond, double p99Millis, double length) {
                 }
             }
         });
-        return new Turn(done.get() * 1e9 / (System.nanoTime() - startNanos), nanos.getValueAtPercentile(99) / 1e6,
+        return new Trial(done.get() * 1e9 / (System.nanoTime() - startNanos), nanos.getValueAtPercentile(99) / 1e6,
                 events.doubleValue() / done.get());
     }
 
@@ -82,8 +82,8 @@ record Turn(double perSecond, double p99Millis, double length) {
         }
     }
 
-    /** Returns this turn with a rate that counts events instead of operations. */
-    Turn inEvents() {
-        return new Turn(perSecond * length, p99Millis, length);
+    /** Returns this trial with a rate that counts events instead of operations. */
+    Trial inEvents() {
+        return new Trial(perSecond * length, p99Millis, length);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * immutable, so that a caller on any thread can see whether it has to wait for the machine.
  */
 @Deterministic
-public final class StreamClearance {
+public final class StreamCheckCache {
 
     private final SubmissionRules rules;
     /**
@@ -26,11 +26,11 @@ public final class StreamClearance {
     private final long seenUpTo;
     private final LogId seenIn;
 
-    StreamClearance(SubmissionRules rules) {
+    StreamCheckCache(SubmissionRules rules) {
         this(rules, null, 0, false, 0, LogId.UNKNOWN, 0);
     }
 
-    private StreamClearance(SubmissionRules rules, @Nullable LogId confirmed, int level, boolean hasDecided,
+    private StreamCheckCache(SubmissionRules rules, @Nullable LogId confirmed, int level, boolean hasDecided,
             long decidedNanos, LogId seenIn, long seenUpTo) {
         this.rules = rules;
         this.confirmed = confirmed;
@@ -42,7 +42,7 @@ public final class StreamClearance {
     }
 
     /**
-     * Returns what a call of {@link SubmissionMachine#clear} would: the log that an append may reach, which is
+     * Returns what a call of {@link SubmissionMachine#validate} would: the log that an append may reach, which is
      * {@link LogId#UNKNOWN} if any will do. Returns null if that call is needed.
      *
      * @param append null for labeled values
@@ -78,20 +78,20 @@ public final class StreamClearance {
         return present.isKnown() && rules.hasReached(append.append(), next) ? present : null;
     }
 
-    StreamClearance withStreamsIn(LogId log, int itsLevel) {
-        return new StreamClearance(rules, log, itsLevel, hasDecided, decidedNanos, seenIn, seenUpTo);
+    StreamCheckCache withStreamsIn(LogId log, int itsLevel) {
+        return new StreamCheckCache(rules, log, itsLevel, hasDecided, decidedNanos, seenIn, seenUpTo);
     }
 
     /** Ties a confirmation that came before the client knew its log's id to the present log. */
-    StreamClearance withPresentLog(LogId present) {
+    StreamCheckCache withPresentLog(LogId present) {
         return confirmed != null && !confirmed.isKnown() && present.isKnown() ? withStreamsIn(present, level) : this;
     }
 
-    StreamClearance withAppendDecidedAt(long nowNanos) {
-        return new StreamClearance(rules, confirmed, level, true, nowNanos, seenIn, seenUpTo);
+    StreamCheckCache withAppendDecidedAt(long nowNanos) {
+        return new StreamCheckCache(rules, confirmed, level, true, nowNanos, seenIn, seenUpTo);
     }
 
-    StreamClearance withSeen(LogId log, long next) {
-        return new StreamClearance(rules, confirmed, level, hasDecided, decidedNanos, log, next);
+    StreamCheckCache withSeen(LogId log, long next) {
+        return new StreamCheckCache(rules, confirmed, level, hasDecided, decidedNanos, log, next);
     }
 }

@@ -1,6 +1,6 @@
 """Lets the updates of one stream take turns.
 
-Turns only save conflicts: an update that goes on without its turn is still guarded by its condition.
+Permits only save conflicts: an update that goes on without its permit is still guarded by its condition.
 """
 
 import asyncio
@@ -8,15 +8,15 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import TypeAlias
 
-Queues: TypeAlias = dict[str, dict["Turn", None]]
+Queues: TypeAlias = dict[str, dict["Permit", None]]
 """The queue of each stream that has an update under way, oldest first. Only the event loop uses it."""
 
 _DECIDE_SECONDS_MAX = 0.1
-"""A function that takes longer loses its turn. It may hang, or wait for an update that is queued behind it."""
+"""A function that takes longer loses its permit. It may hang, or wait for an update that is queued behind it."""
 _WAIT_SECONDS_MAX = 1.0
 
 
-class Turn:
+class Permit:
     """An update's place in the queues of its streams. `wait` runs on the event loop, and the rest in any thread."""
 
     def __init__(self, queues: Queues, streams: tuple[str, ...], loop: asyncio.AbstractEventLoop) -> None:
@@ -41,7 +41,7 @@ class Turn:
 
     @contextmanager
     def deciding(self) -> Iterator[None]:
-        """Surrounds the application's function, and gives the turn up if the function is slow."""
+        """Surrounds the application's function, and gives the permit up if the function is slow."""
         self._on_loop(self._start_timer)
         try:
             yield
@@ -52,7 +52,7 @@ class Turn:
         self._on_loop(self._leave)
 
     def _on_loop(self, step: Callable[[], None]) -> None:
-        # Nobody waits for a turn on a loop that is closed.
+        # Nobody waits for a permit on a loop that is closed.
         with suppress(RuntimeError):
             self._loop.call_soon_threadsafe(step)
 
@@ -75,5 +75,5 @@ class Turn:
     def _is_due(self) -> bool:
         return all(self._first_of(stream) is self for stream in self._streams)
 
-    def _first_of(self, stream: str) -> "Turn | None":
+    def _first_of(self, stream: str) -> "Permit | None":
         return next(iter(self._queues.get(stream, ())), None)

@@ -13,7 +13,7 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.role.Deterministic;
 import io.synod.role.Links;
-import io.synod.submission.ClientLane;
+import io.synod.submission.Producer;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * and {@link #nextEntries} return, and passes on what {@link #nextOutcome} returns.
  */
 @Deterministic
-public final class RemoteLane implements ClientLane {
+public final class RemoteProducer implements Producer {
 
     private static final int BLOCK_BYTES_MAX = Links.BATCH_BYTES_MAX - 1_024;
     private static final int BLOCK_VALUES_MAX = 4_096;
@@ -106,7 +106,7 @@ public final class RemoteLane implements ClientLane {
      * @param deadlineNanos the longest time that a value waits for its outcome
      * @param random draws the secrets of sessions, which other applications must not be able to guess
      */
-    public RemoteLane(long deadlineNanos, RandomGenerator random) {
+    public RemoteProducer(long deadlineNanos, RandomGenerator random) {
         this.deadlineNanos = deadlineNanos;
         this.random = random;
         this.secret = new Digest(random.nextLong(), random.nextLong());
@@ -162,7 +162,7 @@ public final class RemoteLane implements ClientLane {
         return session != null && log.equals(asked) ? through + 1 : 0;
     }
 
-    /** Returns whether the lane needs a channel for a {@link #claim}. */
+    /** Returns whether the producer needs a channel for a {@link #claim}. */
     public boolean wantsChannel() {
         return state == State.UNCLAIMED && !(waiting.isEmpty() && numbered.isEmpty());
     }

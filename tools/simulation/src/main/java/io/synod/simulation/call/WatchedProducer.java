@@ -5,7 +5,7 @@ import io.synod.client.output.Admission;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.EnvelopesNeeded;
 import io.synod.client.output.RefusalReason;
-import io.synod.internal.remote.RemoteLane;
+import io.synod.internal.remote.RemoteProducer;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -18,7 +18,7 @@ import io.synod.simulation.reference.SubmittedAppends.Attempt;
 import io.synod.simulation.reference.SubmittedValues;
 import io.synod.simulation.reference.SubmittedValues.Position;
 import io.synod.simulation.reference.SubmittedValues.Submission;
-import io.synod.submission.ClientLane;
+import io.synod.submission.Producer;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +26,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Notes what one lane of a running client takes, and checks each of the lane's outcomes against the decided log. */
-final class WatchedLane implements ClientLane {
+/**
+ * Notes what one producer of a running client takes, and checks each of the producer's outcomes against the decided
+ * log.
+ */
+final class WatchedProducer implements Producer {
 
-    private final ClientLane lane;
+    private final Producer producer;
     private final int client;
     private final SubmittedValues submitted;
     private final SubmittedAppends appends;
@@ -39,8 +42,8 @@ final class WatchedLane implements ClientLane {
     private final Map<Long, Submission> withKey = new HashMap<>();
     private final Map<Long, Attempt> attempts = new HashMap<>();
 
-    WatchedLane(ClientLane lane, int client, LogMirror log) {
-        this.lane = lane;
+    WatchedProducer(Producer producer, int client, LogMirror log) {
+        this.producer = producer;
         this.client = client;
         this.submitted = log.submitted();
         this.appends = log.appends();
@@ -48,7 +51,7 @@ final class WatchedLane implements ClientLane {
 
     @Override
     public Admission submit(List<Bytes> values, long nowNanos) {
-        Admission admission = lane.submit(values, nowNanos);
+        Admission admission = producer.submit(values, nowNanos);
         for (int i = 0; admission.isTaken() && i < values.size(); i++) {
             withoutKey.put(admission.firstSerial() + i, submitted.submit(client, values.get(i), null));
         }
@@ -59,7 +62,7 @@ final class WatchedLane implements ClientLane {
     public Admission submit(ValueKey key, Bytes value, long nowNanos) {
         AtomicAppend append = AtomicAppend.read(value);
         Attempt attempt = append == null ? null : appends.submit(key.key(), append);
-        Admission admission = lane.submit(key, attempt == null ? value : attempt.bytes(), nowNanos);
+        Admission admission = producer.submit(key, attempt == null ? value : attempt.bytes(), nowNanos);
         if (admission.isTaken() && attempt != null) {
             attempts.put(admission.firstSerial(), attempt);
         } else if (admission.isTaken()) {
@@ -70,30 +73,30 @@ final class WatchedLane implements ClientLane {
 
     @Override
     public boolean expectLog(LogId log) {
-        return lane.expectLog(log);
+        return producer.expectLog(log);
     }
 
     @Override
     public long nextIn(LogId log) {
-        return lane.nextIn(log);
+        return producer.nextIn(log);
     }
 
     @Override
     public void enableCatchUp() {
-        lane.enableCatchUp();
+        producer.enableCatchUp();
     }
 
     @Override
     public void onEnvelopes(EnvelopesNeeded request, EnvelopePage page) {
-        lane.onEnvelopes(request, page);
+        producer.onEnvelopes(request, page);
     }
 
     @Override
     public void onNoEnvelopes(EnvelopesNeeded request, String why) {
-        lane.onNoEnvelopes(request, why);
+        producer.onNoEnvelopes(request, why);
     }
 
-    /** Takes an output of this lane. */
+    /** Takes an output of this producer. */
     void output(ClientOutput output) {
         switch (output) {
             case ClientOutput.Decided it ->
@@ -106,8 +109,10 @@ final class WatchedLane implements ClientLane {
         }
     }
 
-    /** Takes an outcome of a lane that is connected by URL. Such a lane keeps its order from session to session. */
-    void outcome(RemoteLane.Outcome told) {
+    /**
+     * Takes an outcome of a producer that is connected by URL. Such a producer keeps its order from session to session.
+     */
+    void outcome(RemoteProducer.Outcome told) {
         if (told.outcome() instanceof ValueOutcome.Decided decided && withoutKey.containsKey(told.firstSerial())) {
             LogPosition at = new LogPosition(decided.instance(), decided.index());
             LogPosition before = lastDecided.put(decided.log(), at);

@@ -1,21 +1,21 @@
 import { unlessAborted } from './signals.js';
 
-/** A function that takes longer loses its turn. It may hang, or wait for an update that is queued behind it. */
+/** A function that takes longer loses its permit. It may hang, or wait for an update that is queued behind it. */
 const DECIDE_MILLIS_MAX = 100;
 const WAIT_MILLIS_MAX = 1000;
 
 /** The queue of each stream that has an update under way, oldest first. */
-export type Queues = Map<string, Set<Turn>>;
+export type Queues = Map<string, Set<Permit>>;
 
 /**
  * An update's place in the queues of its streams. It joins them all at once, so no two updates wait for each other.
- * Turns only save conflicts: an update that goes on without its turn is still guarded by its condition.
+ * Permits only save conflicts: an update that goes on without its permit is still guarded by its condition.
  */
-export class Turn {
+export class Permit {
   #wake: (() => void) | undefined;
 
   constructor(private readonly queues: Queues, private readonly streams: readonly string[]) {
-    for (const stream of streams) queues.set(stream, (queues.get(stream) ?? new Set<Turn>()).add(this));
+    for (const stream of streams) queues.set(stream, (queues.get(stream) ?? new Set<Permit>()).add(this));
   }
 
   /** Waits for the earlier updates, but leaves the caller most of its timeout. */
@@ -29,7 +29,7 @@ export class Turn {
     }
   }
 
-  /** Runs the application's function, and gives the turn up if the function is slow. */
+  /** Runs the application's function, and gives the permit up if the function is slow. */
   async decide<R>(work: () => R | PromiseLike<R>): Promise<R> {
     const timer = setTimeout(() => this.leave(), DECIDE_MILLIS_MAX);
     try {
@@ -52,7 +52,7 @@ export class Turn {
     return this.streams.every((stream) => this.#firstOf(stream) === this);
   }
 
-  #firstOf(stream: string): Turn | undefined {
+  #firstOf(stream: string): Permit | undefined {
     return this.queues.get(stream)?.values().next().value;
   }
 }

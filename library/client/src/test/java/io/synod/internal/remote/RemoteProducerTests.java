@@ -22,36 +22,37 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RemoteLaneTests {
+class RemoteProducerTests {
 
     private static final long SECOND = 1_000_000_000;
     private static final LogId LOG = new LogId(7);
     private static final SessionId FIRST = new SessionId(1, 0);
     private static final SessionId SECOND_SESSION = new SessionId(9, 0);
 
-    private final RemoteLane lane = new RemoteLane(10 * SECOND, new SplittableRandom(1));
+    private final RemoteProducer producer = new RemoteProducer(10 * SECOND, new SplittableRandom(1));
 
     private void submit(String... values) {
-        var _ = lane.submit(Stream.of(values).map(Bytes::ofUtf8).toList(), 0);
+        var _ = producer.submit(Stream.of(values).map(Bytes::ofUtf8).toList(), 0);
     }
 
     private void submitUnder(String key) {
-        var _ = lane.submit(ValueKey.of(Bytes.ofUtf8(key), Bytes.EMPTY), Bytes.EMPTY, 0);
+        var _ = producer.submit(ValueKey.of(Bytes.ofUtf8(key), Bytes.EMPTY), Bytes.EMPTY, 0);
     }
 
     private void report(SessionReport.Event... events) {
-        lane.onReport(new SessionReport(LOG, 9, List.of(events)), 0);
+        producer.onReport(new SessionReport(LOG, 9, List.of(events)), 0);
     }
 
-    /** Returns the first entries that the lane sends. */
+    /** Returns the first entries that the producer sends. */
     private Bytes open(SessionId session) {
-        var _ = lane.claim(0);
+        var _ = producer.claim(0);
         report(new Opened(session));
-        return Objects.requireNonNull(lane.nextEntries(0));
+        return Objects.requireNonNull(producer.nextEntries(0));
     }
 
     private List<ValueOutcome> outcomes() {
-        return Stream.generate(lane::nextOutcome).takeWhile(Objects::nonNull).map(RemoteLane.Outcome::outcome).toList();
+        return Stream.generate(producer::nextOutcome).takeWhile(Objects::nonNull)
+                .map(RemoteProducer.Outcome::outcome).toList();
     }
 
     @Test
@@ -72,8 +73,8 @@ class RemoteLaneTests {
         submitUnder("k");
         submit("a", "b");
         var _ = open(FIRST);
-        lane.onChannelEnded();
-        var _ = lane.claim(0);
+        producer.onChannelEnded();
+        var _ = producer.claim(0);
 
         report(new Placed(2, 1, 2, 0), new Ended(Long.MAX_VALUE));
 
@@ -89,7 +90,7 @@ class RemoteLaneTests {
         report(new Rejected(1, Cause.DENIED, ""), new Placed(1, 1, 2, 0));
         submit("b");
 
-        assertThat(lane.takeStall(4 * SECOND)).isTrue();
+        assertThat(producer.takeStall(4 * SECOND)).isTrue();
     }
 
     @Test
@@ -105,10 +106,10 @@ class RemoteLaneTests {
     void atTheDeadlineOnlyAValueThatWasNeverSentIsRefused() {
         submit("a");
         Bytes sent = open(FIRST);
-        lane.onChannelEnded();
+        producer.onChannelEnded();
         submit("b");
 
-        lane.onRound(10 * SECOND, () -> "no line");
+        producer.onRound(10 * SECOND, () -> "no line");
 
         assertThat(outcomes()).containsExactly(new ValueOutcome.Unknown(FIRST, 1),
                 new ValueOutcome.Refused(RefusalReason.NOT_SENT, "no line"));

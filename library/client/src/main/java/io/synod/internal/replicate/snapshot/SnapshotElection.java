@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  * The more a copy is called, the longer it holds back.
  */
 @Deterministic
-public final class SnapshotTurns {
+public final class SnapshotElection {
 
     /** Calls are remembered for 64 slots of this length. */
     private static final long SLOT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -34,7 +34,7 @@ public final class SnapshotTurns {
     private boolean isWaiting;
     private long untilNanos;
 
-    public SnapshotTurns(RandomGenerator random, long nowNanos) {
+    public SnapshotElection(RandomGenerator random, long nowNanos) {
         this.random = random;
         this.slotNanos = nowNanos;
     }

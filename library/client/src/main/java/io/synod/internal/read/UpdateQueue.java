@@ -13,43 +13,43 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the updates of one client that share a stream run one after the other, in the order of their calls, since all
- * but one would meet a conflict. Turns only save work: the conditions keep updates correct without them. So nobody
- * waits long for a turn. Thread-safe.
+ * but one would meet a conflict. The queue only saves work: the conditions keep updates correct without it. So nobody
+ * waits long in it. Thread-safe.
  *
  * @param <H> the type of what an update leaves to the next update of the same streams
  */
-public final class StreamTurns<H> {
+public final class UpdateQueue<H> {
 
-    private final long turnNanosMax;
+    private final long permitNanosMax;
     private final long waitNanosMax;
-    /** The newest turn of each stream that has any. The monitor of this field guards it. */
-    private final Map<String, Turn> newest = new HashMap<>();
-    /** The threads that wait for a turn or have one. The same monitor guards the set. */
+    /** The newest permit of each stream that has any. The monitor of this field guards it. */
+    private final Map<String, Permit> newest = new HashMap<>();
+    /** The threads that wait for a permit or have one. The same monitor guards the set. */
     private final Set<Thread> threads = new HashSet<>();
 
     /**
-     * @param turnMax the next update begins when a turn has lasted so long
+     * @param permitMax the next update begins when a permit has been held so long
      * @param waitMax an update begins when it has waited so long
      */
-    public StreamTurns(Duration turnMax, Duration waitMax) {
-        this.turnNanosMax = turnMax.toNanos();
+    public UpdateQueue(Duration permitMax, Duration waitMax) {
+        this.permitNanosMax = permitMax.toNanos();
         this.waitNanosMax = waitMax.toNanos();
     }
 
     /**
-     * Waits for a turn, which the same thread must close. A thread that has a turn gets a further one at once, since it
-     * might otherwise wait for itself.
+     * Waits for a permit, which the same thread must close. A thread that has a permit gets a further one at once,
+     * since it might otherwise wait for itself.
      *
      * @param streams distinct names
      */
-    public Turn take(List<String> streams) throws InterruptedException {
-        List<Turn> ahead = new ArrayList<>();
-        Turn turn;
+    public Permit take(List<String> streams) throws InterruptedException {
+        List<Permit> ahead = new ArrayList<>();
+        Permit permit;
         synchronized (newest) {
-            turn = new Turn(threads.add(Thread.currentThread()) ? streams : List.of());
-            // A turn joins the lines of all its streams at once, so no two turns wait for each other.
-            for (String stream : turn.streams) {
-                Turn before = newest.put(stream, turn);
+            permit = new Permit(threads.add(Thread.currentThread()) ? streams : List.of());
+            // A permit joins the queues of all its streams at once, so no two permits wait for each other.
+            for (String stream : permit.streams) {
+                Permit before = newest.put(stream, permit);
                 if (before != null) {
                     ahead.add(before);
                 }
@@ -57,32 +57,32 @@ public final class StreamTurns<H> {
         }
         try {
             long endNanos = System.nanoTime() + waitNanosMax;
-            for (Turn before : ahead) {
+            for (Permit before : ahead) {
                 if (before.await(endNanos) && before.streams.equals(streams)) {
-                    turn.heritage = before.heritage;
+                    permit.heritage = before.heritage;
                 }
             }
         } catch (InterruptedException e) {
-            turn.close();
+            permit.close();
             throw e;
         }
-        turn.begunNanos = System.nanoTime();
-        return turn;
+        permit.begunNanos = System.nanoTime();
+        return permit;
     }
 
-    /** One update's place in the lines of its streams. */
-    public final class Turn implements AutoCloseable {
+    /** One update's place in the queues of its streams. */
+    public final class Permit implements AutoCloseable {
 
         private final List<String> streams;
         private final CountDownLatch ended = new CountDownLatch(1);
         private volatile @Nullable Long begunNanos;
         private volatile @Nullable H heritage;
 
-        private Turn(List<String> streams) {
+        private Permit(List<String> streams) {
             this.streams = streams;
         }
 
-        /** Returns what an update of the same streams has left while this turn waited; null for nothing. */
+        /** Returns what an update of the same streams has left while this permit waited; null for nothing. */
         public @Nullable H heritage() {
             return heritage;
         }
@@ -91,13 +91,14 @@ public final class StreamTurns<H> {
             heritage = toNext;
         }
 
-        /** Returns whether this turn has ended in time. */
+        /** Returns whether this permit was closed in time. */
         private boolean await(long endNanos) throws InterruptedException {
             long nanos;
             do {
                 Long begun = begunNanos;
                 long nowNanos = System.nanoTime();
-                nanos = Math.min(endNanos - nowNanos, begun == null ? turnNanosMax : begun + turnNanosMax - nowNanos);
+                nanos = Math.min(endNanos - nowNanos,
+                        begun == null ? permitNanosMax : begun + permitNanosMax - nowNanos);
                 if (ended.await(nanos, TimeUnit.NANOSECONDS)) {
                     return true;
                 }
