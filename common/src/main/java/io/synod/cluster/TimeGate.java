@@ -1,7 +1,6 @@
 package io.synod.cluster;
 
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import io.synod.protocol.read.ReadStart;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,23 +12,13 @@ public final class TimeGate {
     private final long sinceMillis;
     private boolean isOpen;
 
-    private TimeGate(long sinceMillis) {
+    public TimeGate(long sinceMillis) {
         this.sinceMillis = sinceMillis;
     }
 
     /** Returns the gate of a read that begins where {@code from} says; null if that is no time. */
     public static @Nullable TimeGate at(String from) {
-        try {
-            // The plus of an offset becomes a blank in a query that is typed by hand.
-            return new TimeGate(OffsetDateTime.parse(from.replace(' ', '+')).toInstant().toEpochMilli());
-        } catch (DateTimeException | ArithmeticException e) {
-            return null;
-        }
-    }
-
-    /** Returns the time in milliseconds since 1970. */
-    public long sinceMillis() {
-        return sinceMillis;
+        return ReadStart.parse(from) instanceof ReadStart.Since(long millis) ? new TimeGate(millis) : null;
     }
 
     /**

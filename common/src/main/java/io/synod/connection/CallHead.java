@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +28,19 @@ public record CallHead(String line, long bodyBytes, Map<String, String> headers)
         return fields.take();
     }
 
-    /** Returns whether a channel's first message has come, and its line begins with an ASCII text. */
-    public static boolean hasCome(Channel channel, String lineStart) {
-        ByteBuffer message = channel.peek();
-        return message != null && message.limit() >= Integer.BYTES + lineStart.length() && lineStart
-                .equals(new String(message.array(), message.arrayOffset() + Integer.BYTES, lineStart.length(),
-                        StandardCharsets.ISO_8859_1));
+    /** Returns the method of a request. */
+    public String method() {
+        return line.substring(0, Math.max(0, line.indexOf(' ')));
+    }
+
+    /** Returns the path of a request, with the query. */
+    public String target() {
+        return line.substring(line.indexOf(' ') + 1);
+    }
+
+    /** Returns the path of a request, without the query. */
+    public String path() {
+        return target().split("\\?", 2)[0];
     }
 
     /** Waits at most so many nanoseconds for a channel's first message, and reads it. */

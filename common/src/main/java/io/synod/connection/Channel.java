@@ -147,11 +147,6 @@ public final class Channel {
         isCorked = false;
     }
 
-    /** Returns the next message without taking it; null if there is none yet. The caller must not change it. */
-    synchronized @Nullable ByteBuffer peek() {
-        return messages.peek();
-    }
-
     private void requireOpen() throws ChannelEndedException {
         ChannelEndedException ended = end;
         if (ended != null) {

@@ -8,7 +8,6 @@ import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.OpenClaims;
 import io.synod.internal.read.ReadResult;
-import io.synod.internal.read.StreamLists;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
@@ -16,6 +15,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.protocol.read.ListRequest;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
@@ -30,7 +30,6 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -361,10 +360,10 @@ public final class Log<T> {
      *     seconds, or if the thread is interrupted
      */
     public StreamPage listStreams(String prefix, @Nullable String after, int limit) {
-        Map<String, String> query = StreamLists.query(prefix, after, limit);
+        ListRequest query = ListRequest.of(prefix, after, limit);
         appender.submitAll();
         try {
-            StreamListing page = StreamLists.page(learners, query);
+            StreamListing page = learners.listStreams(query);
             return new StreamPage(page.streams().stream()
                     .map(one -> new StreamSummary(one.name(),
                             new Position(nameOf(page.log()), one.last().instance(), one.last().index()),

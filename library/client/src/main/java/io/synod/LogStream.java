@@ -4,8 +4,9 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.LogPages;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.ReadStart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,7 +59,8 @@ public final class LogStream<T> {
     /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
     ReadResult read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
         return ask(into -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
-                from == null ? "earliest" : from.instance() + ":" + from.index(), needsWhole, seen, into), entries);
+                from == null ? ReadStart.Edge.EARLIEST : new ReadStart.At(Log.placeOf(from)), needsWhole, seen, into),
+                entries);
     }
 
     ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {

@@ -4,7 +4,7 @@ import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.SeenLog;
 import io.synod.internal.read.UpdateMachine;
 import io.synod.internal.read.UpdateQueue;
-import io.synod.internal.read.learner.LogEnd;
+import io.synod.protocol.read.LogEnd;
 import io.synod.protocol.stream.StreamLimits;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.read.LogFeed;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.SessionId;
 import io.synod.udp.address.PeerAddress;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReaderThread implements AutoCloseable {
 
     private static final long READ_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Lower codes of a {@link Disconnection} are HTTP statuses. */
+    /** Lower codes of a {@link LearnerException} are HTTP statuses. */
     private static final int CLOSE_CODE_MIN = 1_000;
     private static final int BROKEN = 1_006;
     private static final int OTHER_LOG = 4_409;
@@ -133,7 +133,7 @@ public final class ReaderThread implements AutoCloseable {
 
         /** A learner that was never reached, or that refuses, is not asked again. */
         @Override
-        public void disconnected(Disconnection why) {
+        public void disconnected(LearnerException why) {
             int code = why.code();
             if (code < CLOSE_CODE_MIN) {
                 throw new CommandFailure(code == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, "the learner at " + learner

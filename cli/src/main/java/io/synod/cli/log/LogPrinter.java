@@ -8,7 +8,7 @@ import io.synod.cluster.TimeGate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.LogPages;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
@@ -284,7 +284,7 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     @Override
-    public void disconnected(Disconnection why) {
+    public void disconnected(LearnerException why) {
         if (why.isLoss()) {
             throw new Failure.LogGone(why.reason());
         }

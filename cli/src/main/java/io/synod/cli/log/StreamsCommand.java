@@ -7,11 +7,11 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
-import io.synod.internal.read.StreamLists;
-import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.ListRequest;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
 import java.io.FileDescriptor;
@@ -64,7 +64,7 @@ public final class StreamsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Ranges.atLeast("--limit", limit, 1);
-        var _ = StreamClient.withinLimits(() -> StreamLists.query(prefix, after, 1));
+        var _ = StreamClient.withinLimits(() -> ListRequest.of(prefix, after, 1));
         try (ClusterAccess access = cluster.open()) {
             Learners learners = access.learners();
             // Standard output belongs to the process, so it stays open.
@@ -79,10 +79,10 @@ public final class StreamsCommand implements Callable<Integer> {
         if (failure instanceof Failure.Denied) {
             return ExitStatus.REFUSED;
         }
-        if (!(failure.getCause() instanceof LearnerCalls.NotOpenedException refusal)) {
+        if (!(failure.getCause() instanceof LearnerException refusal)) {
             return ExitStatus.UNREACHABLE;
         }
-        return switch (refusal.end().code()) {
+        return switch (refusal.code()) {
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> ExitStatus.REFUSED;
             default -> ExitStatus.FAILED;
         };
@@ -95,8 +95,8 @@ public final class StreamsCommand implements Callable<Integer> {
         LogId log = LogId.UNKNOWN;
         boolean isComplete = true;
         do {
-            StreamListing page = StreamLists.page(learners,
-                    StreamLists.query(prefix, next, (int) Math.min(left, StreamLimits.LISTED_MAX)));
+            StreamListing page = learners.listStreams(
+ListRequest.of(prefix, next, (int) Math.min(left, StreamLimits.LISTED_MAX)));
             if (log.isKnown() && !log.equals(page.log())) {
                 throw new CommandFailure(ExitStatus.FAILED,
                         "the cluster has changed to another log while its streams were listed; list them again");

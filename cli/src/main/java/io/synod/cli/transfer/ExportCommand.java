@@ -13,6 +13,7 @@ import io.synod.internal.read.LogPages;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.StreamFilter;
 import java.io.BufferedOutputStream;
 import java.io.Console;
@@ -78,7 +79,8 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
-        String begin = from == null || from.equals(EARLIEST) ? from : StreamClient.place("--from", from).toString();
+        ReadStart begin = from == null ? null
+                : from.equals(EARLIEST) ? ReadStart.Edge.EARLIEST : new ReadStart.At(StreamClient.place("--from", from));
         Path target = file == null || file.toString().equals("-") ? null : file;
         if (target != null && (Files.isDirectory(target) || !Files.isDirectory(folderOf(target)))) {
             throw new CommandFailure(ExitStatus.USAGE, target + " must be a file in a directory that exists");
@@ -131,11 +133,11 @@ public final class ExportCommand implements Callable<Integer> {
         return summary;
     }
 
-    private List<String> export(Learners learners, @Nullable String begin, OutputStream out, ProgressBar bar)
+    private List<String> export(Learners learners, @Nullable ReadStart begin, OutputStream out, ProgressBar bar)
             throws IOException, InterruptedException {
         Span span = new Span();
         LogPages pages = new LogPages(learners, streams);
-        span.last = pages.read(LogId.UNKNOWN, "latest", span).next().instance() - 1;
+        span.last = pages.read(LogId.UNKNOWN, ReadStart.Edge.LATEST, span).next().instance() - 1;
         LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES),
                 (instance, written) -> bar.show("exporting", written, span.shareAt(instance)));
         ReadResult end;

@@ -8,7 +8,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.read.LogFeed;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.LabeledValue;
@@ -254,7 +254,7 @@ class LogPrinterTests {
             public void complete(long next) {}
 
             @Override
-            public void disconnected(Disconnection why) {
+            public void disconnected(LearnerException why) {
                 Thread.currentThread().interrupt();
             }
         };

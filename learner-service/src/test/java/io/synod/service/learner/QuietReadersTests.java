@@ -18,6 +18,8 @@ import io.synod.node.reading.subscription.Subscribers;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.read.ReadRequest;
+import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
 import java.io.IOException;
@@ -113,7 +115,7 @@ class QuietReadersTests {
         Client client = new Client();
         subscribers.subscribe(
                 subscribers.admit(
-                        Map.of("stream", new String[] {stream}, "progress", new String[] {String.valueOf(progress)})),
+                        ReadRequest.of(ReadStart.Edge.LATEST, LogId.UNKNOWN, List.of(stream)), progress),
                 client, new Frames.Json(client, log), LONG, _ -> {});
         return client.frames;
     }

@@ -3,7 +3,7 @@ package io.synod.service.replica;
 import static io.synod.service.replica.GuardedReplica.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.protocol.stream.PagePaths;
+import io.synod.protocol.read.PageRequest;
 import io.synod.service.replica.GuardedReplica.Answer;
 import io.synod.service.replica.GuardedReplica.Frames;
 import java.io.InputStream;
@@ -31,8 +31,8 @@ class FencedReadsTests {
                         .send(port, OPS, "POST /api/consumers/claim?owner=o&name=" + name, "").json().path("epoch");
                 runningReadsEnd(replica, port, name, query);
                 try (RawConnection connection = new RawConnection(port, OPS)) {
-                    for (String path : List.of("/api/values", "/peer/subscription", PagePaths.LINEARIZABLE,
-                            PagePaths.LOCAL)) {
+                    for (String path : List.of("/api/values", "/peer/subscription", PageRequest.LINEARIZABLE_PATH,
+                            PageRequest.LOCAL_PATH)) {
                         requireFenced(connection.send("GET " + path + query, ""));
                     }
                 }

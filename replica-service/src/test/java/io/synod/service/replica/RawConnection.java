@@ -7,7 +7,6 @@ import io.synod.connection.ChannelInput;
 import io.synod.connection.Multiplexer;
 import io.synod.connection.SessionMessages;
 import io.synod.internal.read.learner.ClientWebSocket;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.WebSocketHandshake;
 import io.synod.learner.relay.SessionClaim;
 import io.synod.learner.relay.SessionReport;
@@ -49,9 +48,10 @@ final class RawConnection implements AutoCloseable, Multiplexer.End {
             return true;
         });
         var _ = threads.submit(() -> {
-            for (Object next = null; !(next instanceof Disconnection); next = socket.receive(WAIT_NANOS)) {
-                var _ = socket.takeNewsOfLife();
-                if (next instanceof ByteBuffer message) {
+            while (channels.isOpen()) {
+                ByteBuffer message = socket.receive(WAIT_NANOS);
+                var _ = socket.pollBytesReceived();
+                if (message != null) {
                     channels.receive(message);
                 }
             }

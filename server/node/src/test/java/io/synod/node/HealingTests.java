@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.answer.ValuePage;
+import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.LogWatch;
@@ -19,6 +20,7 @@ import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.read.ListRequest;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -220,7 +222,7 @@ class HealingTests {
             LearnerPart learner = cluster.learner(0);
             until(() -> !learner.log().cluster().givenUp().isEmpty());
 
-            assertThat(StreamPages.listing(learner, Map.of()).streams()).hasSize(2);
+            assertThat(StreamPages.listing(learner, ListRequest.of("", null, 9), Rights.ALL).streams()).hasSize(2);
             ValuePage page = new ValuePages(learner.log(), new LogWatch(learner.log()), learner.readIndexes()::await)
                     .page(Map.of("stream", new String[] {"s2"}), ReaderBudget.ofService().open("test"));
             assertThat(page.values()).hasSize(1);

@@ -4,6 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.concurrent.HedgedCalls;
@@ -59,7 +60,7 @@ public final class ConsumerClient {
                 throw new InterruptedException();
             }
             if (last instanceof HedgedCalls.Failed(LearnerCalls learner, IOException e)) {
-                why = (e instanceof LearnerCalls.NotOpenedException ? "" : learner + ": ") + StreamCalls.why(e);
+                why = (e instanceof LearnerException ? "" : learner + ": ") + StreamCalls.why(e);
             }
         }
         return new ConsumerReply.Unanswered(why);
@@ -69,14 +70,14 @@ public final class ConsumerClient {
             throws IOException, InterruptedException {
         try {
             return new ConsumerReply.Done(learner.consumer(name, action, wait));
-        } catch (LearnerCalls.NotOpenedException e) {
+        } catch (LearnerException e) {
             return replyTo(e);
         }
     }
 
-    private static ConsumerReply replyTo(LearnerCalls.NotOpenedException refusal) throws IOException {
-        String why = refusal.end().reason();
-        int status = refusal.end().code();
+    private static ConsumerReply replyTo(LearnerException refusal) throws IOException {
+        String why = refusal.reason();
+        int status = refusal.code();
         if (refusal.is(ProblemType.OWNED)) {
             return new ConsumerReply.Owned(why.substring(Math.max(0, why.indexOf("the consumer '"))));
         }

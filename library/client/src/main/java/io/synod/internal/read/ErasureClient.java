@@ -1,16 +1,18 @@
 package io.synod.internal.read;
 
+import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerException.Kind;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.read.LogEnd;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,8 +27,6 @@ public final class ErasureClient {
 
     /** No instance has so many values, so an erasure up to this index covers its whole instance. */
     private static final int INDEX_MAX = 999_999_999;
-
-    private static final String NO_STORE = "urn:synod:problem:no-store";
 
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
@@ -54,38 +54,34 @@ public final class ErasureClient {
      */
     public ErasureState erase(String stream, LogId log, @Nullable LogPosition upTo) throws InterruptedException {
         var unused = StreamLimits.stream(stream);
-        List<HedgedCalls.Outcome<LearnerCalls, LogEnd>> ends =
-                learners.reads().<LearnerCalls, LogEnd>first(learners.beginningWith(null), LogPages::presentEndAt);
-        if (!(ends.getLast() instanceof HedgedCalls.Answered(LearnerCalls first, LogEnd end))) {
-            throw failureAmong(ends);
-        }
+        HedgedCalls.Answered<LearnerCalls, LogEnd> first =
+                learners.ask(learners.beginningWith(null), LearnerCalls::presentEnd, ErasureClient::failureOf);
+        LogEnd end = first.answer();
         LogId of = log.isKnown() ? log : end.log();
         LogPosition last = upTo == null ? new LogPosition(end.instance(), INDEX_MAX) : upTo;
         Failure denied = null;
         Failure unknown = null;
         // The calls are not hedged, since every erasure that is decided makes all members go through their files.
-        for (LearnerCalls learner : learners.beginningWith(first)) {
+        for (LearnerCalls learner : learners.beginningWith(first.node())) {
             try {
                 return learner.erase(stream, of, last);
-            } catch (IOException e) {
+            } catch (LearnerException e) {
                 Failure failure = failureOf(learner, e);
                 if (!(failure instanceof Failure.Denied)) {
                     unknown = unknown == null ? failure : unknown;
-                } else if (statusOf(e) == HttpURLConnection.HTTP_NOT_FOUND || isForWantOfADisk(e)) {
+                } else if (e.kind() == Kind.UNSUPPORTED || e.is(ProblemType.NO_STORE)) {
                     denied = failure;
                 } else if (unknown == null) {
-                    throw statusOf(e) == HttpURLConnection.HTTP_CONFLICT && !of.equals(end.log())
+                    throw e.kind() == Kind.CONFLICT && !of.equals(end.log())
                             ? new Failure.LogGone(String.valueOf(failure.getMessage())) : failure;
                 }
+            } catch (IOException e) {
+                unknown = unknown == null ? new Failure("no learner answers (" + learner + ": " + e + ")") : unknown;
             }
         }
         throw unknown == null ? Objects.requireNonNull(denied) : new Failure.OutcomeUnknown(
                 "the erasure may have been made, and repeating it does no harm: " + unknown.getMessage()
                         + (denied == null ? "" : "; " + denied.getMessage()));
-    }
-
-    private static boolean isForWantOfADisk(IOException why) {
-        return why instanceof LearnerCalls.NotOpenedException refusal && NO_STORE.equals(refusal.problemType());
     }
 
     /**
@@ -102,7 +98,7 @@ public final class ErasureClient {
                 learners.reads().<LearnerCalls, ErasureState>all(learners.all(), learner -> {
                     if (instance == LearnerCalls.LATEST_ERASURE) {
                         // A learner that lags would name an earlier erasure, which may be complete.
-                        var unused = LogPages.presentEndAt(learner);
+                        var unused = learner.presentEnd();
                     }
                     ErasureState state = learner.erasure(instance);
                     if (!state.log().isKnown()) {
@@ -117,7 +113,7 @@ public final class ErasureClient {
             }
         }
         if (answers.isEmpty()) {
-            throw failureAmong(outcomes);
+            throw Learners.failureAmong(outcomes, ErasureClient::failureOf);
         }
         return answers.stream().filter(state -> !log.isKnown() || log.equals(state.log()))
                 .min(Comparator.comparingInt(state -> state.missing().size()))
@@ -160,37 +156,18 @@ public final class ErasureClient {
         return state;
     }
 
-    /** Prefers the failure of a learner that has answered, since that says more. */
-    private static <R> Failure failureAmong(List<HedgedCalls.Outcome<LearnerCalls, R>> outcomes) {
-        Failure failure = null;
-        for (HedgedCalls.Outcome<LearnerCalls, R> outcome : outcomes) {
-            if (outcome instanceof HedgedCalls.Failed(LearnerCalls learner, IOException why)
-                    && (failure == null || failure.getCause() != null)) {
-                failure = failureOf(learner, why);
-            }
-        }
-        return Objects.requireNonNull(failure);
-    }
-
-    private static Failure failureOf(LearnerCalls learner, IOException why) {
-        String reason = String.valueOf(why.getMessage());
-        return switch (statusOf(why)) {
-            case 0 -> new Failure("no learner answers (" + learner + ": " + why + ")", why);
-            case HttpURLConnection.HTTP_UNAUTHORIZED -> new Failure.NotErased(
+    private static Failure failureOf(LearnerCalls learner, LearnerException why) {
+        String reason = why.reason();
+        return switch (why.kind()) {
+            case NO_TOKEN -> new Failure.NotErased(
                     learner + " refuses the token, or has got "
                             + "none; an erasure needs an operator's token (synod.token-file, or a command's"
                             + " --token-file)");
-            case HttpURLConnection.HTTP_FORBIDDEN -> new Failure.NotErased(
-                    reason + "; an erasure needs an operator's token");
-            case HttpURLConnection.HTTP_NOT_FOUND -> new Failure.NotErased(
+            case FORBIDDEN -> new Failure.NotErased(reason + "; an erasure needs an operator's token");
+            case UNSUPPORTED -> new Failure.NotErased(
                     reason + " (if that learner is older than 0.4.0, upgrade the servers)");
-            case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_CONFLICT -> new Failure.NotErased(reason);
+            case WRONG_REQUEST, CONFLICT -> new Failure.NotErased(reason);
             default -> new Failure(reason);
         };
-    }
-
-    /** Returns 0 if the learner has not answered. */
-    private static int statusOf(IOException why) {
-        return why instanceof LearnerCalls.NotOpenedException refusal ? refusal.end().code() : 0;
     }
 }

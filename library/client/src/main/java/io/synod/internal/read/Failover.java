@@ -1,7 +1,7 @@
 package io.synod.internal.read;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
@@ -21,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 public final class Failover<L> {
 
-    private static final int PAUSED = 1_013;
-    private static final int OTHER_LOG = 4_409;
-    private static final int GONE = 4_410;
-    private static final int HTTP_OTHER_LOG = 409;
     private static final long RETRY_MILLIS_MIN = 10;
     private static final long RETRY_MILLIS_MAX = 1_000;
 
@@ -37,7 +33,7 @@ public final class Failover<L> {
     /** That time doubles so often, once for each round of all learners, because the network may only be slow. */
     private static final int STALL_DOUBLINGS_MAX = 2;
 
-    private static final Disconnection STALLED = new Disconnection(Disconnection.BROKEN, "it brings nothing new");
+    private static final LearnerException STALLED = LearnerException.broken("it brings nothing new");
 
     private int learner;
     private long retryMillis = RETRY_MILLIS_MIN;
@@ -210,13 +206,12 @@ public final class Failover<L> {
      * @throws Failure.LogGone if no learner that answers within a minute has what follows
      * @throws Failure if the learner refuses to be read
      */
-    public void onEnded(Disconnection end, List<L> all, String from, long nowNanos) {
-        if (end.isLoss()) {
-            throw new Failure.LogGone(end.reason());
-        }
-        switch (end.code()) {
-            case 400, 401, 403, 404 -> throw new Failure("the learner refuses the request to read: " + end.reason());
-            case OTHER_LOG, HTTP_OTHER_LOG, GONE -> {
+    public void onEnded(LearnerException end, List<L> all, String from, long nowNanos) {
+        switch (end.kind()) {
+            case LOST -> throw new Failure.LogGone(end.reason());
+            case WRONG_REQUEST, NO_TOKEN, FORBIDDEN, UNSUPPORTED ->
+                throw new Failure("the learner refuses the request to read: " + end.reason());
+            case CONFLICT, GONE -> {
                 if (lacking.isEmpty()) {
                     lackingNanos = nowNanos;
                 }
@@ -228,7 +223,7 @@ public final class Failover<L> {
                 }
             }
             default -> {
-                if (end.code() == PAUSED && stalledAt != null) {
+                if (end.kind() == LearnerException.Kind.PAUSED && stalledAt != null) {
                     // A learner that is cut off closes before onRead would find it stalled.
                     stalls++;
                 }

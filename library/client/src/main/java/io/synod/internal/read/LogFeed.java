@@ -1,23 +1,24 @@
 package io.synod.internal.read;
 
-import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.LearnerComparison;
+import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerException.Kind;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.read.ReadRequest;
+import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,6 @@ public final class LogFeed implements AutoCloseable {
     private static final byte VALUES = 1;
     private static final byte TIMED_VALUES = 2;
     private static final byte DROPPED = 3;
-    private static final int FENCED = 4_412;
-    private static final int UNAVAILABLE = 503;
-    private static final int LACKING = 4_500;
-
     /** With the pauses between them, so many refusals take several seconds. */
     private static final int REFUSALS_UNTIL_WARNING = 12;
 
@@ -82,7 +79,7 @@ public final class LogFeed implements AutoCloseable {
          * Says that a learner gives nothing more, before the feed tries the next learner. What this method throws ends
          * the read.
          */
-        default void disconnected(Disconnection why) {}
+        default void disconnected(LearnerException why) {}
 
         /**
          * Says that the token's file cannot be read. The read ends with what this method throws; otherwise the feed
@@ -99,7 +96,8 @@ public final class LogFeed implements AutoCloseable {
     private @Nullable SessionId onlySession;
     private @Nullable String object;
     private List<String> streams = List.of();
-    private Map<String, String> fence = Map.of();
+    private String ownedConsumer = "";
+    private long ownersEpoch;
     private LogId log;
     /** The feed reads on at this instance and index. The instance is 0 until something was read. */
     private long instance;
@@ -145,7 +143,8 @@ public final class LogFeed implements AutoCloseable {
 
     /** Has a read throw {@link Failure.Fenced} once a consumer's epoch has ended (rule W4); never for the epoch 0. */
     public void fence(String consumer, long epoch) {
-        fence = epoch == 0 ? Map.of() : Map.of("consumer", consumer, "epoch", Long.toString(epoch));
+        ownedConsumer = consumer;
+        ownersEpoch = epoch;
     }
 
     /** Makes a feed of a log, which may be unknown, that begins where {@code from} says. That may also be a time. */
@@ -201,12 +200,20 @@ public final class LogFeed implements AutoCloseable {
                 return false;
             }
         }
-        Object next = open.take(hasOthers ? Math.min(nanos, LearnerComparison.ROUND_NANOS) : nanos);
-        if (open.takeNewsOfPart()) {
+        ByteBuffer frame;
+        try {
+            frame = open.take(hasOthers ? Math.min(nanos, LearnerComparison.ROUND_NANOS) : nanos);
+        } catch (LearnerException e) {
+            disconnect();
+            ended(e, consumer);
+            pause(nanos);
+            return false;
+        }
+        if (open.pollPartReceived()) {
             newsNanos = System.nanoTime();
             failover.onPart();
         }
-        if (next instanceof ByteBuffer frame) {
+        if (frame != null) {
             if (hasValues(frame.get(frame.position()))) {
                 if (failover.passesOver(new LogId(frame.getLong(frame.position() + 1)), learners::all)) {
                     disconnect();
@@ -228,11 +235,7 @@ public final class LogFeed implements AutoCloseable {
             }
             return isGiven;
         }
-        if (next instanceof Disconnection end) {
-            disconnect();
-            ended(end, consumer);
-            pause(nanos);
-        } else if (isOutrunAmong(learners)) {
+        if (isOutrunAmong(learners)) {
             disconnect();
             failover.onStalled(learners.all(), from(), System.nanoTime());
         }
@@ -283,24 +286,18 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private LearnerCalls.@Nullable Subscription connect(long nanos, Consumer consumer) throws InterruptedException {
-        Map<String, String> query = new LinkedHashMap<>(fence);
-        query.put("progress", "true");
-        query.put("from", from());
-        if (log.isKnown()) {
-            query.put("log", log.toString());
+        ReadStart from = ReadStart.parse(from());
+        if (from == null) {
+            ended(new LearnerException(HttpURLConnection.HTTP_BAD_REQUEST,
+                    "from is '" + start + "'; must be " + ReadStart.ALLOWED), consumer);
+            return null;
         }
-        if (!streams.isEmpty()) {
-            query.put("stream", String.join("\n", streams));
-        }
-        if (onlySession != null) {
-            query.put("client", onlySession.toString());
-        }
+        ReadRequest request = new ReadRequest(from, log.isKnown() ? log.toString() : null, streams, onlySession, object,
+                ownedConsumer, ownersEpoch);
         List<LearnerCalls> all = learners.all();
         hasOthers = all.size() > 1;
         List<HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription>> outcomes = learners.subscriptions()
-                .first(failover.candidates(all),
-                        one -> object == null ? one.subscribe(query) : one.subscribeTo(object, query),
-                        LearnerCalls.Subscription::close);
+                .first(failover.candidates(all), one -> one.subscribe(request), LearnerCalls.Subscription::close);
         if (outcomes.getLast() instanceof HedgedCalls.Answered(LearnerCalls answering, var made)) {
             failover.turnTo(answering, all);
             learner = answering;
@@ -312,9 +309,8 @@ public final class LogFeed implements AutoCloseable {
         }
         for (HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription> outcome : outcomes) {
             failover.turnTo(outcome.node(), all);
-            if (outcome instanceof HedgedCalls.Failed(var unused, LearnerCalls.NotOpenedException refusal)) {
-                ended(refusal.is(ProblemType.FENCED) ? new Disconnection(FENCED, refusal.end().reason())
-                        : refusal.end(), consumer);
+            if (outcome instanceof HedgedCalls.Failed(var unused, LearnerException refusal)) {
+                ended(refusal, consumer);
             } else if (outcome instanceof HedgedCalls.Failed(var unused, IOException why)) {
                 consumer.tokenUnreadable(why);
             }
@@ -331,13 +327,13 @@ public final class LogFeed implements AutoCloseable {
     }
 
     /** Goes on to the next learner, or throws if no learner can help. */
-    private void ended(Disconnection end, Consumer consumer) {
-        if (end.code() == FENCED) {
+    private void ended(LearnerException end, Consumer consumer) {
+        if (end.kind() == Kind.FENCED) {
             throw new Failure.Fenced(end.reason());
         }
         consumer.disconnected(end);
         failover.onEnded(end, learners.all(), from(), System.nanoTime());
-        if ((end.code() == UNAVAILABLE || end.code() == LACKING) && ++refusals == REFUSALS_UNTIL_WARNING) {
+        if ((end.kind() == Kind.UNAVAILABLE || end.kind() == Kind.DAMAGED) && ++refusals == REFUSALS_UNTIL_WARNING) {
             logger.log(System.Logger.Level.WARNING,
                     "no learner gives the log from " + from() + " on, and the reader keeps trying: " + end.reason());
         }
@@ -400,15 +396,8 @@ public final class LogFeed implements AutoCloseable {
 
     /** Returns how many values of an instance lie before the position at which the feed reads on. */
     private int skippedOf(long marked) {
-        if (instance != 0) {
-            return instance == marked ? index : 0;
-        }
-        int colon = start.indexOf(':');
-        // A learner has accepted the start, so its parts are numbers, unless it is a time.
-        return colon >= 0 && start.indexOf('T') < 0 && start.indexOf('t') < 0
-                && Long.parseLong(start.substring(0, colon)) == marked
-                        ? Integer.parseInt(start.substring(colon + 1))
-                        : 0;
+        LogPosition from = instance == 0 ? LogPosition.parse(start) : next();
+        return from != null && from.instance() == marked ? from.index() : 0;
     }
 
     void disconnect() {

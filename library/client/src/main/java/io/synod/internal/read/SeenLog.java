@@ -1,7 +1,7 @@
 package io.synod.internal.read;
 
-import io.synod.internal.read.learner.LogEnd;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.LogEnd;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 

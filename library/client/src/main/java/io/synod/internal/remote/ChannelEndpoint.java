@@ -10,7 +10,7 @@ import io.synod.connection.ChannelEndedException;
 import io.synod.connection.ChannelInput;
 import io.synod.connection.ChannelOutput;
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -193,7 +193,7 @@ public final class ChannelEndpoint implements Endpoint {
         }
         return request.bodyBytes() == 0 && (reply.status() == HttpURLConnection.HTTP_GONE
                 || OTHER_LOG.equals(problem.type()) || DAMAGED.equals(problem.type()))
-                && !new Disconnection(reply.status(), detail).isLoss()
+                && !new LearnerException(reply.status(), detail).isLoss()
                 && connection.onLack(line, request.line(), detail);
     }
 

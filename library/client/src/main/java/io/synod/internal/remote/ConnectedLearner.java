@@ -1,20 +1,20 @@
 package io.synod.internal.remote;
 
 import io.synod.cluster.http.Endpoint;
-import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.http.JsonObject;
-import io.synod.cluster.http.ProblemDetails;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.connection.CallHead;
 import io.synod.connection.Channel;
 import io.synod.connection.ChannelEndedException;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.CalledLearner;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.LearnerCalls;
-import io.synod.internal.read.learner.LogEnd;
+import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerException.Kind;
 import io.synod.learner.output.ReadIndex;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.ReadRequest;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.submission.StreamCalls;
@@ -24,7 +24,6 @@ import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +35,8 @@ public final class ConnectedLearner extends CalledLearner {
     /** A reader's poll must return in time, so a subscription waits only briefly for a line, and is tried again. */
     private static final long LINE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** With these close codes a learner says that it lacks what follows: another log, dropped, or damaged. */
-    private static final Set<Integer> LACKS = Set.of(4_409, 4_410, 4_500);
-    private static final int TOO_MANY_REQUESTS = 429;
+    /** A learner that ends a subscription so lacks what follows. */
+    private static final Set<Kind> LACKS = Set.of(Kind.CONFLICT, Kind.GONE, Kind.DAMAGED);
 
     private final RemoteConnection connection;
     private final ChannelEndpoint calls;
@@ -50,10 +48,9 @@ public final class ConnectedLearner extends CalledLearner {
     }
 
     @Override
-    public LearnerCalls.Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
-        CallHead request = new CallHead("GET /peer/subscription?" + encode(query), 0, Map.of());
-        Disconnection refusal;
-        String problemType = null;
+    public LearnerCalls.Subscription subscribe(ReadRequest read) throws IOException, InterruptedException {
+        CallHead request = new CallHead("GET /peer/subscription?progress=true&" + queryOf(read), 0, Map.of());
+        LearnerException refusal;
         try {
             Line line = connection.awaitLine(System.nanoTime() + LINE_NANOS_MAX);
             ChannelEndpoint.Begun begun =
@@ -63,33 +60,24 @@ public final class ConnectedLearner extends CalledLearner {
             }
             try (begun) {
                 Endpoint.Reply reply = begun.read(null);
-                problemType = ProblemDetails.parse(reply.body()).type();
-                refusal = new Disconnection(calls.movesOn(line, request, reply) ? Disconnection.BROKEN : reply.status(),
-                        this + ": " + HttpStreamCalls.refusal(reply.status(), reply.body()));
+                refusal = refusalOf(reply.status(), reply.body());
+                refusal = calls.movesOn(line, request, reply) ? LearnerException.broken(refusal.reason()) : refusal;
             }
-            if (refusal.code() == HttpURLConnection.HTTP_UNAVAILABLE) {
+            if (refusal.kind() == Kind.UNAVAILABLE) {
                 connection.onNoPlace(line, refusal.reason());
-            } else if (refusal.code() == TOO_MANY_REQUESTS) {
+            } else if (refusal.kind() == Kind.BUSY) {
                 connection.onTooManyReaders(refusal.reason());
             }
         } catch (IOException e) {
-            refusal = new Disconnection(Disconnection.BROKEN, StreamCalls.why(e));
+            refusal = LearnerException.broken(StreamCalls.why(e));
         }
-        throw new NotOpenedException(refusal, problemType);
+        throw refusal;
     }
 
     @Override
     protected ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
             throws IOException, InterruptedException {
         return calls.callOnce(path, json, wait);
-    }
-
-    @Override
-    public LearnerCalls.Subscription subscribeTo(String object, Map<String, String> query)
-            throws IOException, InterruptedException {
-        Map<String, String> filtered = new LinkedHashMap<>(query);
-        filtered.put("object", object);
-        return subscribe(filtered);
     }
 
     private final class Frames implements Pushed {
@@ -105,17 +93,16 @@ public final class ConnectedLearner extends CalledLearner {
         }
 
         @Override
-        public @Nullable Object take(long nanos) throws InterruptedException {
+        public @Nullable ByteBuffer take(long nanos) throws LearnerException, InterruptedException {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
             try {
                 return channel.take(nanos);
             } catch (ChannelEndedException e) {
-                String why = StreamCalls.why(e);
-                boolean movesOn = LACKS.contains(e.code()) && !new Disconnection(e.code(), why).isLoss()
-                        && connection.onLack(line, request, why);
-                return new Disconnection(movesOn ? Disconnection.BROKEN : e.code(), why);
+                LearnerException end = new LearnerException(e.code(), StreamCalls.why(e));
+                boolean movesOn = LACKS.contains(end.kind()) && connection.onLack(line, request, end.reason());
+                throw movesOn ? LearnerException.broken(end.reason()) : end;
             }
         }
 
@@ -138,7 +125,7 @@ public final class ConnectedLearner extends CalledLearner {
 
     /** Asks how far the log is, and waits until the learner is that far. */
     ReadIndex readIndex() throws IOException {
-        JsonObject position = JsonObject.parse(get("/api/position", Map.of()));
+        JsonObject position = JsonObject.parse(get("/api/position"));
         connection.onLog(position.logId("log"));
         return new ReadIndex(0, position.logId("log"), position.get("instance", Long.class));
     }
@@ -150,32 +137,26 @@ public final class ConnectedLearner extends CalledLearner {
         return new LogEnd(present.logId(), Math.max(1, present.instance()));
     }
 
-    private LongBuffer numbers(String path, Map<String, String> query, int count) throws IOException {
-        LongBuffer numbers = ByteBuffer.wrap(get(path, query)).asLongBuffer();
-        if (numbers.remaining() < count) {
-            throw new IOException("its answer is cut short");
-        }
-        return numbers;
+    private ByteBuffer numbers(String target, int count) throws IOException {
+        byte[] answer = get(target);
+        return whole(answer.length < count * Long.BYTES ? null : ByteBuffer.wrap(answer));
     }
 
     @Override
     public LogEnd end() throws IOException {
-        LongBuffer extent = numbers("/peer/extent", Map.of(), 3);
+        LongBuffer extent = numbers("/peer/extent", 3).asLongBuffer();
         return new LogEnd(new LogId(extent.get(0)), extent.get(2));
     }
 
     @Override
     public long firstInstance() throws IOException {
-        return numbers("/peer/extent", Map.of(), 3).get(1);
+        return numbers("/peer/extent", 3).asLongBuffer().get(1);
     }
 
     /** The learner first fetches what the other learners have (rule O2). */
     @Override
     public Newest newestSnapshot(String name) throws IOException {
-        ByteBuffer answer = ByteBuffer.wrap(get("/peer/newest", Map.of("name", name)));
-        if (answer.remaining() < 2 * Long.BYTES) {
-            throw new IOException("its answer is cut short");
-        }
+        ByteBuffer answer = numbers("/peer/newest?name=" + encode(name), 2);
         long instance = answer.getLong();
         Duration age = Duration.ofMillis(answer.getLong());
         if (answer.hasRemaining()) {

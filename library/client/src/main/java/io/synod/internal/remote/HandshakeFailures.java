@@ -3,8 +3,7 @@ package io.synod.internal.remote;
 import io.synod.answer.ProblemType;
 import io.synod.cluster.http.ProblemDetails;
 import io.synod.connection.Multiplexer;
-import io.synod.internal.read.learner.Disconnection;
-import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.udp.address.PeerAddress;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -19,19 +18,18 @@ final class HandshakeFailures {
     private HandshakeFailures() {}
 
     /** Only Synod's own answer keeps its status, so that a proxy's 401 or 403 is an outage and not a refused token. */
-    static Disconnection explain(PeerAddress host, LearnerCalls.NotOpenedException failure) {
-        Disconnection end = failure.end();
-        if (end.code() == Disconnection.BROKEN) {
+    static LearnerException explain(PeerAddress host, LearnerException end) {
+        if (end.code() == LearnerException.BROKEN) {
             return !end.reason().contains("PKIX path building failed") ? end
-                    : new Disconnection(end.code(), host + " has a certificate that is not trusted; ?ca=FILE in the"
+                    : new LearnerException(end.code(), host + " has a certificate that is not trusted; ?ca=FILE in the"
                             + " connection string names the authority to trust");
         }
-        boolean isOwn = Arrays.stream(ProblemType.values()).anyMatch(failure::is);
-        return new Disconnection(isOwn ? end.code() : Disconnection.BROKEN,
+        boolean isOwn = Arrays.stream(ProblemType.values()).anyMatch(end::is);
+        return new LearnerException(isOwn ? end.code() : LearnerException.BROKEN,
                 host + " answers " + end.code() + ": " + cause(end, isOwn));
     }
 
-    private static String cause(Disconnection end, boolean isOwn) {
+    private static String cause(LearnerException end, boolean isOwn) {
         String text = end.reason();
         if (end.code() == HttpURLConnection.HTTP_NOT_FOUND) {
             return "it is no learner or replica of Synod 0.5.0 or later, or the connection string has the wrong path,"

@@ -1,7 +1,7 @@
 package io.synod.internal.remote;
 
 import io.synod.connection.LearnerHeartbeat;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ final class HostChoice<H> {
 
     private final List<H> hosts;
     private final boolean hasSupplier;
-    private final Map<H, Disconnection> failures = new LinkedHashMap<>();
+    private final Map<H, LearnerException> failures = new LinkedHashMap<>();
     private final Map<String, Lack> lacks = new LinkedHashMap<>();
     private int next;
 
@@ -81,7 +81,7 @@ final class HostChoice<H> {
     }
 
     /** Goes on to the next host, and returns the pause before it is tried, in nanoseconds. */
-    long onFailed(Disconnection why, long nowNanos) {
+    long onFailed(LearnerException why, long nowNanos) {
         if (refusedNanos == null && refusesToken(why)) {
             refusedNanos = nowNanos;
         }
@@ -110,7 +110,7 @@ final class HostChoice<H> {
     /** Returns why no host is connected. */
     String obstacle() {
         return failures.isEmpty() ? host() + " has not answered yet"
-                : failures.values().stream().map(Disconnection::reason).distinct().collect(Collectors.joining("; "));
+                : failures.values().stream().map(LearnerException::reason).distinct().collect(Collectors.joining("; "));
     }
 
     /** Returns whether the token is refused, and there is no hope for another. */
@@ -120,7 +120,7 @@ final class HostChoice<H> {
     }
 
     /** A service answers 429 to a wrong token if it has had many. */
-    static boolean refusesToken(Disconnection why) {
+    static boolean refusesToken(LearnerException why) {
         return why.code() == 401 || why.code() == 403 || why.code() == 429 && why.reason().contains("wrong tokens");
     }
 

@@ -5,7 +5,7 @@ import io.synod.connection.HeartbeatMessages;
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.connection.Multiplexer;
 import io.synod.internal.read.learner.ClientWebSocket;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -48,27 +48,24 @@ final class Line implements Multiplexer.End {
     }
 
     /** Reads on the calling thread until the line has ended, and returns why it has. */
-    Disconnection read() throws InterruptedException {
+    LearnerException read() throws InterruptedException {
         String why = "it has fallen silent";
         try {
             writer.start();
             int silent = 0;
             while (silent < SILENT_READS_MAX) {
-                Object next = socket.receive(Multiplexer.HEARTBEAT_NANOS);
-                silent = socket.takeNewsOfLife() || next != null ? 0 : silent + 1;
-                if (next instanceof ByteBuffer message) {
-                    channels.receive(message);
-                } else if (next instanceof Disconnection end) {
-                    why = end.reason();
-                    break;
+                ByteBuffer next = socket.receive(Multiplexer.HEARTBEAT_NANOS);
+                silent = socket.pollBytesReceived() || next != null ? 0 : silent + 1;
+                if (next != null) {
+                    channels.receive(next);
                 }
             }
-        } catch (ProtocolException e) {
+        } catch (ProtocolException | LearnerException e) {
             why = String.valueOf(e.getMessage());
         } finally {
             leave(why);
         }
-        return new Disconnection(Disconnection.BROKEN, host + ": " + why);
+        return LearnerException.broken(host + ": " + why);
     }
 
     /** Returns the learner's last heartbeat. A line is used only after the first. */

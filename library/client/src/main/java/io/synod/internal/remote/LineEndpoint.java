@@ -7,9 +7,9 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.connection.CallHead;
 import io.synod.connection.ChannelEndedException;
 import io.synod.connection.Multiplexer;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.WebSocketHandshake;
-import io.synod.protocol.stream.PagePaths;
+import io.synod.protocol.read.PageRequest;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.runtime.thread.Threads;
 import io.synod.udp.address.PeerAddress;
@@ -39,7 +39,7 @@ public final class LineEndpoint implements Endpoint {
     private static final int HANDSHAKE_MILLIS_MAX = 5_000;
     /** These calls are frequent, and change nothing, so they may be made again by HTTP. */
     private static final List<String> CARRIED = Stream
-            .of(PagePaths.LINEARIZABLE, PagePaths.LOCAL, HttpStreamCalls.PATH, StreamListing.PATH)
+            .of(PageRequest.LINEARIZABLE_PATH, PageRequest.LOCAL_PATH, HttpStreamCalls.PATH, StreamListing.PATH)
             .map(path -> path + "?").toList();
 
     /** The endpoints of one library. Thread-safe. */
@@ -141,7 +141,7 @@ public final class LineEndpoint implements Endpoint {
             WebSocketHandshake.Request request = new WebSocketHandshake.Request(Multiplexer.PATH,
                     List.of(Multiplexer.PROTOCOL, Multiplexer.OPTIONAL), http.calls().authorization(),
                     HANDSHAKE_MILLIS_MAX);
-            Disconnection end = new Line(
+            LearnerException end = new Line(
                     WebSocketHandshake.open(WebSocketHandshake.Dialer.TCP, http.calls(), http.address(), request),
                     http.address(), new SecureRandom(), this::onHeartbeat).read();
             LOG.log(System.Logger.Level.DEBUG, "A lasting connection has ended: {0}", end.reason());

@@ -7,8 +7,7 @@ import io.synod.cluster.property.ConfigurationException;
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.connection.Multiplexer;
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
-import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.WebSocketHandshake;
 import io.synod.protocol.LogId;
 import io.synod.runtime.thread.Threads;
@@ -93,7 +92,7 @@ public final class RemoteConnection implements AutoCloseable {
     private void run() {
         try {
             while (!closed) {
-                Disconnection why = attempt();
+                LearnerException why = attempt();
                 long pauseNanos = ask(choice -> choice.onFailed(why, System.nanoTime()));
                 lastToken = HostChoice.refusesToken(why) ? null : lastToken;
                 tell();
@@ -109,18 +108,18 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
-    private Disconnection attempt() throws InterruptedException {
+    private LearnerException attempt() throws InterruptedException {
         PeerAddress host = ask(HostChoice::host);
         try {
             WebSocketHandshake.Request request = new WebSocketHandshake.Request(url.prefix() + Multiplexer.PATH,
                     List.of(Multiplexer.PROTOCOL), authorization(), ask(HostChoice::handshakeMillis));
             return new Line(WebSocketHandshake.open(dialer, security, host, request), host, random, this::onHeartbeat)
                     .read();
-        } catch (LearnerCalls.NotOpenedException e) {
+        } catch (LearnerException e) {
             return HandshakeFailures.explain(host, e);
         } catch (RuntimeException | Error e) {
             // Nothing else would ever connect again.
-            return new Disconnection(Disconnection.BROKEN, host + ": " + e);
+            return LearnerException.broken(host + ": " + e);
         } finally {
             if (line != null) {
                 line = null;
@@ -131,7 +130,7 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
-    private @Nullable String authorization() throws LearnerCalls.NotOpenedException {
+    private @Nullable String authorization() throws LearnerException {
         if (tokens == null) {
             return url.token() == null ? null : "Bearer " + url.token();
         }
@@ -146,8 +145,7 @@ public final class RemoteConnection implements AutoCloseable {
         } catch (Exception e) {
             // Kotlin throws checked exceptions too. A provider that is down does not end the token that it has given.
             if (lastToken == null) {
-                throw new LearnerCalls.NotOpenedException(
-                        new Disconnection(Disconnection.BROKEN, "the supplier of tokens has failed: " + e));
+                throw LearnerException.broken("the supplier of tokens has failed: " + e);
             }
         } finally {
             awaitsToken = false;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -39,7 +39,7 @@ class ConsumerClientTests {
 
     private LearnerCalls refusing(int status) {
         return learner(() -> {
-            throw new LearnerCalls.NotOpenedException(new Disconnection(status, "refused"));
+            throw new LearnerException(status, "refused");
         });
     }
 

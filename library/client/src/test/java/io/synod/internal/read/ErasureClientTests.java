@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.LogPage;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -37,7 +38,7 @@ class ErasureClientTests {
     }
 
     private static IOException refusal(int status) {
-        return new LearnerCalls.NotOpenedException(new Disconnection(status, "it answers " + status));
+        return new LearnerException(status, "it answers " + status);
     }
 
     /** Returns a learner that gives these answers, or throws them. Its log grows with each request to erase. */
@@ -56,8 +57,9 @@ class ErasureClientTests {
                     }
                     if (method.getName().equals("page")) {
                         long last = 60L + requests.size();
-                        return ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
-                                .putLong(LOG.value()).array();
+                        return LogPage.read(
+                                ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
+                                .putLong(LOG.value()).array());
                     }
                     if (method.getName().equals("erase")) {
                         requests.add(Arrays.toString(arguments));
@@ -98,11 +100,10 @@ class ErasureClientTests {
     @Test
     void aLearnerWithoutADiskIsPassedButAnotherConflictIsFinal() throws InterruptedException {
         IOException noDisk =
-                new LearnerCalls.NotOpenedException(new Disconnection(409, "no disk"), "urn:synod:problem:no-store");
+                new LearnerException(409, "no disk", "urn:synod:problem:no-store");
         LearnerCalls passed = learner(noDisk, missing());
         assertThat(erase(passed, passed)).isEqualTo(missing());
-        IOException other = new LearnerCalls.NotOpenedException(
-                new Disconnection(409, "it has paxos.learner.storage=memory"), "urn:synod:problem:not-upgraded");
+        IOException other = new LearnerException(409, "it has paxos.learner.storage=memory", "urn:synod:problem:not-upgraded");
         LearnerCalls conflicting = learner(other, missing());
         assertThatThrownBy(() -> erase(conflicting, conflicting)).isInstanceOf(Failure.Denied.class);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.protocol.LogId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class FailoverTests {
 
     private static final List<String> ALL = List.of("a", "b");
-    private static final Disconnection GONE = new Disconnection(4_410, "dropped");
-    private static final Disconnection BROKEN = new Disconnection(Disconnection.BROKEN, "down");
+    private static final LearnerException GONE = new LearnerException(4_410, "dropped");
+    private static final LearnerException BROKEN = LearnerException.broken("down");
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
     private static final LogId FORMER = new LogId(1);
@@ -30,10 +30,10 @@ class FailoverTests {
     @Test
     void aHoleAtEachLearnerIsWaitedOutButALostRangeEndsTheReadByName() {
         for (int minutes = 0; minutes < 4; minutes++) {
-            failover.onEnded(new Disconnection(4_500, "instance 4 is damaged here"), ALL, "4:0", minutes * MINUTE);
+            failover.onEnded(new LearnerException(4_500, "instance 4 is damaged here"), ALL, "4:0", minutes * MINUTE);
         }
         String loss = "instances 4 to 6 are lost at every learner; the log continues at 7";
-        assertThatThrownBy(() -> failover.onEnded(new Disconnection(4_500, loss), ALL, "4:0", 0))
+        assertThatThrownBy(() -> failover.onEnded(new LearnerException(4_500, loss), ALL, "4:0", 0))
                 .isInstanceOf(Failure.LogGone.class).hasMessage(loss);
     }
 
@@ -138,7 +138,7 @@ class FailoverTests {
         failover.onEnded(GONE, ALL, "7:0", nanos);
         failover.onValues();
         assertThat(failover.onRead(isBehind, ALL, "7:0", nanos)).isFalse();
-        failover.onEnded(new Disconnection(1_013, "it is cut off"), ALL, "7:0", nanos + SECOND);
+        failover.onEnded(new LearnerException(1_013, "it is cut off"), ALL, "7:0", nanos + SECOND);
     }
 
     @Test
@@ -162,7 +162,7 @@ class FailoverTests {
     @Test
     void aRefusalOfLongAgoDoesNotEndTheReaderOfAQuietLog() {
         failover.onStalled(ALL, "7:0", 0);
-        failover.onEnded(new Disconnection(409, "another log"), ALL, "7:0", 0);
+        failover.onEnded(new LearnerException(409, "another log"), ALL, "7:0", 0);
         failover.onValues();
 
         failover.onEnded(BROKEN, ALL, "7:0", 60 * MINUTE);

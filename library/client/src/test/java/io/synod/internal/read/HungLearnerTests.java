@@ -3,12 +3,17 @@ package io.synod.internal.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.learner.LogEnd;
 import io.synod.internal.read.learner.SnapshotCalls;
 import io.synod.internal.replicate.snapshot.SnapshotStore;
 import io.synod.internal.state.memory.Spool;
 import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.read.ListRequest;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.LogPage;
+import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.StreamListing;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -50,7 +55,7 @@ class HungLearnerTests {
         }
 
         @Override
-        public @Nullable Object take(long nanos) throws InterruptedException {
+        public @Nullable ByteBuffer take(long nanos) throws LearnerException, InterruptedException {
             return frames.poll(nanos, TimeUnit.NANOSECONDS);
         }
 
@@ -73,8 +78,9 @@ class HungLearnerTests {
                     return switch (method.getName()) {
                         case "subscribe" -> new Marking(last + 1);
                         case "end" -> new LogEnd(LOG, last);
-                        case "page" -> ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
-                                .putLong(LOG.value()).array();
+                        case "page" -> LogPage.read(
+                                ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
+                                .putLong(LOG.value()).array());
                         case "listStreams" -> new StreamListing(LOG, List.of(), "s-" + last, true);
                         case "newestSnapshot" -> new SnapshotCalls.Newest.None();
                         case "firstInstance" -> 1L;
@@ -112,12 +118,13 @@ class HungLearnerTests {
 
     @Test
     void aPageComesFromAnotherLearner() throws InterruptedException {
-        assertThat(new LogPages(firstHangs(), List.of()).read(LOG, "1", consumer).next().instance()).isEqualTo(10);
+        assertThat(new LogPages(firstHangs(), List.of()).read(LOG, new ReadStart.At(LogPosition.atStartOf(1)), consumer)
+                .next().instance()).isEqualTo(10);
     }
 
     @Test
     void aListOfStreamsComesFromAnotherLearner() throws InterruptedException {
-        assertThat(StreamLists.page(firstHangs(), StreamLists.query("", null, 1)).next()).isEqualTo("s-9");
+        assertThat(firstHangs().listStreams(ListRequest.of("", null, 1)).next()).isEqualTo("s-9");
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
+import io.synod.protocol.read.LogPage;
+import io.synod.protocol.read.ReadStart;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,8 +31,9 @@ class LogPagesTests {
     private LearnerCalls former(long first, long lastErasure) {
         return (LearnerCalls) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {LearnerCalls.class},
                 (self, method, arguments) -> switch (method.getName()) {
-                    case "page" -> ByteBuffer.allocate(36).putLong(10).putInt(0).putLong(first).putLong(9)
-                            .putLong(LOG.value()).array();
+                    case "page" -> LogPage.read(
+                                ByteBuffer.allocate(36).putLong(10).putInt(0).putLong(first).putLong(9)
+                            .putLong(LOG.value()).array());
                     case "erasure" -> new ErasureState(LOG, lastErasure, true, List.of(), null);
                     case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
                     case "hashCode" -> (int) first;
@@ -44,9 +47,9 @@ class LogPagesTests {
 
     @Test
     void t10WhatTheLogHasLostCountsForEachStream() throws Exception {
-        ReadResult cut = pagesAt(former(5, 0)).read(LOG, "earliest", consumer);
+        ReadResult cut = pagesAt(former(5, 0)).read(LOG, ReadStart.Edge.EARLIEST, consumer);
         assertThat(List.of(cut.isComplete(), cut.hasOmittedErased())).containsExactly(false, false);
-        ReadResult erased = pagesAt(former(1, 8)).read(LOG, "earliest", consumer);
+        ReadResult erased = pagesAt(former(1, 8)).read(LOG, ReadStart.Edge.EARLIEST, consumer);
         assertThat(List.of(erased.isComplete(), erased.hasOmittedErased())).containsExactly(true, true);
     }
 

@@ -3,7 +3,7 @@ package io.synod.internal.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.connection.LearnerHeartbeat;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.protocol.LogId;
 import io.synod.udp.address.PeerAddress;
 import java.util.List;
@@ -15,8 +15,8 @@ class HostChoiceTests {
     private static final long SECOND = 1_000_000_000;
     private static final PeerAddress ONE = PeerAddress.parse("one:1");
     private static final PeerAddress TWO = PeerAddress.parse("two:2");
-    private static final Disconnection DOWN = new Disconnection(Disconnection.BROKEN, "down");
-    private static final Disconnection WRONG_TOKEN = new Disconnection(401, "wrong token");
+    private static final LearnerException DOWN = LearnerException.broken("down");
+    private static final LearnerException WRONG_TOKEN = new LearnerException(401, "wrong token");
 
     private static LearnerHeartbeat learner(int id, String trouble) {
         return new LearnerHeartbeat(new LogId(1), id, 3, trouble);

@@ -10,8 +10,8 @@ import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
-import io.synod.internal.read.learner.LogEnd;
 import io.synod.internal.replicate.call.PendingCall;
 import io.synod.internal.replicate.notice.MachineEntry;
 import io.synod.internal.replicate.notice.Notice;
@@ -22,6 +22,11 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.learner.state.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.read.ListRequest;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.LogPage;
+import io.synod.protocol.read.PageRequest;
+import io.synod.protocol.read.ReadRequest;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.ValueOutcome;
@@ -30,7 +35,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -79,7 +83,7 @@ class CopyRunnerTests {
         }
 
         @Override
-        public @Nullable Object take(long nanos) throws InterruptedException {
+        public @Nullable ByteBuffer take(long nanos) throws LearnerException, InterruptedException {
             return frames.poll(nanos, TimeUnit.NANOSECONDS);
         }
 
@@ -103,7 +107,7 @@ class CopyRunnerTests {
         }
 
         @Override
-        public Subscription subscribe(Map<String, String> query) {
+        public Subscription subscribe(ReadRequest request) {
             Feed feed = new Feed();
             feeds.add(feed);
             return feed;
@@ -135,12 +139,12 @@ class CopyRunnerTests {
         }
 
         @Override
-        public StreamListing listStreams(Map<String, String> query) throws IOException {
+        public StreamListing listStreams(ListRequest request) throws IOException {
             throw notServed();
         }
 
         @Override
-        public byte[] page(Map<String, String> query) throws IOException {
+        public LogPage page(PageRequest request) throws IOException {
             throw notServed();
         }
 

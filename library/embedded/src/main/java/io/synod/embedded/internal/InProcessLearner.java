@@ -4,11 +4,11 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerMessages;
 import io.synod.internal.read.learner.ConsumerView;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
-import io.synod.internal.read.learner.LogEnd;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.learner.state.ObjectHistory;
+import io.synod.node.access.Rights;
 import io.synod.node.client.InProcessStreamCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.CheckpointCalls;
@@ -17,10 +17,16 @@ import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
+import io.synod.node.reading.subscription.Subscription;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.protocol.read.ListRequest;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.LogPage;
+import io.synod.protocol.read.PageRequest;
+import io.synod.protocol.read.ReadRequest;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamListing;
@@ -31,8 +37,6 @@ import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,29 +63,19 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     @Override
-    public Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
-        return open(query, true);
-    }
-
-    /** A copy whose position is gone here continues at a checkpoint of this member. */
-    @Override
-    public Subscription subscribeTo(String object, Map<String, String> query) throws IOException, InterruptedException {
-        return open(query, false);
-    }
-
-    private Subscription open(Map<String, String> query, boolean mayAskPeers) throws IOException, InterruptedException {
+    public Subscription subscribe(ReadRequest request) throws IOException, InterruptedException {
         EmbeddedReplica replica = replicas.get();
         if (replica == null) {
-            throw new NotOpenedException(new Disconnection(Disconnection.BROKEN, name + " cannot be reached"));
+            throw LearnerException.broken(name + " cannot be reached");
         }
         FullerPeers peers = replica.fullerPeers();
         BooleanSupplier isPresent = () -> replica.equals(replicas.get());
         BooleanSupplier isRunning = () -> isPresent.getAsBoolean() && !replica.isClosed();
         try {
-            Subscription theirs = mayAskPeers && peers.areNeededFor(query) ? peers.subscribe(query, isRunning) : null;
-            return theirs != null ? theirs : InProcessSubscription.open(replica, parametersOf(query), isPresent);
+            Subscription theirs = peers.areNeededFor(request) ? peers.subscribe(request, isRunning) : null;
+            return theirs != null ? theirs : InProcessSubscription.open(replica, request.withoutObject(), isPresent);
         } catch (ProblemException e) {
-            Subscription theirs = e.isElsewhere() ? peers.subscribe(query, isRunning) : null;
+            Subscription theirs = e.isElsewhere() ? peers.subscribe(request, isRunning) : null;
             if (theirs == null) {
                 throw refusal(e);
             }
@@ -89,30 +83,21 @@ final class InProcessLearner implements LearnerCalls {
         }
     }
 
-    private NotOpenedException refusal(ProblemException problem) {
-        return new NotOpenedException(new Disconnection(problem.status(), name + " refuses: " + problem.getMessage()),
+    private LearnerException refusal(ProblemException problem) {
+        return new LearnerException(problem.status(), name + " refuses: " + problem.getMessage(),
                 problem.type().uri().toString());
     }
 
-    private static Map<String, String[]> parametersOf(Map<String, String> query) {
-        Map<String, String[]> parameters = new HashMap<>();
-        query.forEach((parameter, value) -> parameters.put(parameter, new String[] {value}));
-        return parameters;
+    @Override
+    public LogPage page(PageRequest request) throws IOException, InterruptedException {
+        return readAnywhere(peer -> peer.page(request),
+                learner -> new BinaryPages(learner.log(), new StreamChecks(learner)).page(request, false));
     }
 
     @Override
-    public byte[] page(Map<String, String> query) throws IOException, InterruptedException {
-        return readAnywhere(peer -> peer.page(query), learner -> {
-            BinaryPages pages = new BinaryPages(learner.log(), new StreamChecks(learner));
-            return query.containsKey(SEEN) ? pages.localPage(parametersOf(query))
-                    : pages.page(parametersOf(query), false);
-        });
-    }
-
-    @Override
-    public StreamListing listStreams(Map<String, String> query) throws IOException, InterruptedException {
-        return readAnywhere(peer -> peer.listStreams(query),
-                learner -> StreamPages.listing(learner, parametersOf(query)));
+    public StreamListing listStreams(ListRequest request) throws IOException, InterruptedException {
+        return readAnywhere(peer -> peer.listStreams(request),
+                learner -> StreamPages.listing(learner, request, Rights.ALL));
     }
 
     private <R> R readAnywhere(HedgedCalls.Call<LearnerCalls, R> atPeer, HedgedCalls.Call<LearnerPart, R> here)

@@ -1,17 +1,17 @@
 package io.synod.embedded.internal;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.Disconnection;
 import io.synod.internal.read.learner.LearnerCalls;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.protocol.read.ReadRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -28,15 +28,17 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
 
     private static final int FRAMES_AHEAD = 8;
     private static final AtomicLong NUMBERS = new AtomicLong();
-    private static final Disconnection CLOSED = new Disconnection(Disconnection.BROKEN, "closed");
+    /** Follows the last frame. No other frame is empty. */
+    private static final ByteBuffer END = ByteBuffer.allocate(0);
 
     private final String id = "in-process-" + NUMBERS.incrementAndGet();
     private final LearnerPart learner;
     private final BooleanSupplier isReached;
-    private final BlockingQueue<Object> frames = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ByteBuffer> frames = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(FRAMES_AHEAD);
     private volatile @Nullable Subscriber subscriber;
     private volatile boolean open = true;
+    private volatile LearnerException end = LearnerException.broken("closed");
 
     private InProcessSubscription(LearnerPart learner, BooleanSupplier isReached) {
         this.learner = learner;
@@ -49,26 +51,27 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
      * @param isReached whether the reader still reaches that replica
      * @throws ProblemException if the replica refuses
      */
-    static InProcessSubscription open(EmbeddedReplica replica, Map<String, String[]> query, BooleanSupplier isReached)
+    static InProcessSubscription open(EmbeddedReplica replica, ReadRequest request, BooleanSupplier isReached)
             throws IOException {
         InProcessSubscription made = new InProcessSubscription(replica.node().learner(), isReached);
-        replica.subscribers().subscribe(replica.subscribers().admit(query), made,
+        replica.subscribers().subscribe(replica.subscribers().admit(request, true), made,
                 new Frames.Binary(made, made.learner.log(), Frames.TIMED_PROTOCOL), Long.MAX_VALUE,
                 started -> made.subscriber = started);
         return made;
     }
 
     @Override
-    public @Nullable Object take(long nanos) throws InterruptedException {
-        Object next = frames.poll(nanos, TimeUnit.NANOSECONDS);
+    public @Nullable ByteBuffer take(long nanos) throws LearnerException, InterruptedException {
+        ByteBuffer next = frames.poll(nanos, TimeUnit.NANOSECONDS);
         if (!isReached.getAsBoolean()) {
-            return new Disconnection(Disconnection.BROKEN, "the learner cannot be reached any more");
+            throw LearnerException.broken("the learner cannot be reached any more");
         }
-        if (next instanceof ByteBuffer) {
+        if (next != null && next.hasRemaining()) {
             room.release();
-        } else if (next != null && learner.isCatchingUp()) {
+        } else if (next != null) {
             // What is gone here may be about to come as a snapshot, so the reader must not give up yet.
-            return new Disconnection(Disconnection.BROKEN, "the learner is catching up from another learner");
+            throw learner.isCatchingUp() ? LearnerException.broken("the learner is catching up from another learner")
+                    : end;
         }
         return next;
     }
@@ -77,7 +80,7 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
     public void close() {
         open = false;
         room.release();
-        frames.add(CLOSED);
+        frames.add(END);
         Subscriber sending = subscriber;
         if (sending != null) {
             sending.stop(SubscriptionEnd.Kind.DISCONNECTED);
@@ -157,6 +160,7 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
 
     @Override
     public void close(int code, String reason) {
-        frames.add(new Disconnection(code, reason));
+        end = new LearnerException(code, reason);
+        frames.add(END);
     }
 }

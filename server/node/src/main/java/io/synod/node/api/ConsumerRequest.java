@@ -8,15 +8,17 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.policy.ownership.ConsumerCall;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.LogCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.StreamChecks;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.read.ReadRequest;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.StreamLimits;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -145,7 +147,8 @@ record ConsumerRequest(Request request, LearnerPart learner) {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         LogPosition position = text.equals("earliest") ? log.cluster().keptPosition(LogPosition.NOWHERE)
-                : new ReadParameters(Map.of("from", new String[] {text}), "from").start(log, text).position();
+                : new LogCursor(log, ReadRequest.of(ReadParameters.startOf(text), LogId.UNKNOWN, List.of()), false)
+                        .position();
         ReadProblems.requireSameLog(log, request.find("log"), position);
         return withinTheLog(log.cluster().keptPosition(position));
     }

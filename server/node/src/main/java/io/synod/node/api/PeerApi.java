@@ -13,7 +13,6 @@ import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.HttpRole;
 import io.synod.learner.state.ObjectHistory;
-import io.synod.node.connection.ChannelExchange;
 import io.synod.node.http.Call;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Parameter;
@@ -21,9 +20,10 @@ import io.synod.node.http.ServedNode;
 import io.synod.node.learner.peer.LeaseCall;
 import io.synod.node.learner.peer.PeerServer;
 import io.synod.node.reading.BinaryPages;
+import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamPages;
-import io.synod.protocol.stream.PagePaths;
+import io.synod.protocol.read.PageRequest;
 import io.synod.protocol.stream.StreamListing;
 import java.util.List;
 import java.util.Objects;
@@ -94,13 +94,10 @@ final class PeerApi {
                         ObjectHistory history = served.learner().states().historyOf(request.text("name"));
                         request.bytes(history == null ? new byte[0] : history.toBytes());
                     }),
-            pageCall(PagePaths.LINEARIZABLE, "readBinaryPage", "A page of the log")
-                    .handledBy(served -> held(served,
-                            request -> pages(served).page(request.query(), ChannelExchange.hasReadIndex(request)))),
-            pageCall(PagePaths.LOCAL, "readLocalBinaryPage", "A page of the log, for which no quorum is asked")
+            pageCall(PageRequest.LINEARIZABLE_PATH, "readBinaryPage", "A page of the log").linearizable(),
+            pageCall(PageRequest.LOCAL_PATH, "readLocalBinaryPage", "A page of the log, for which no quorum is asked")
                     .parameter(number(QUERY, "seen", "The last instance that the caller has seen"))
-                    .parameter(text(QUERY, "seenIn", "The id of the log in which the caller has seen it"))
-                    .handledBy(served -> held(served, request -> pages(served).localPage(request.query()))),
+                    .parameter(text(QUERY, "seenIn", "The id of the log in which the caller has seen it")),
             call("GET", HttpStreamCalls.ENVELOPES_PATH, "readEnvelopes", "Decided instances without their values")
                     .parameter(number(QUERY, "from", "The first instance").required()).parameter(LOG.required())
                     .handledBy(served -> held(served,
@@ -112,7 +109,9 @@ final class PeerApi {
                     .parameter(text(QUERY, "after", "Only the streams after this name"))
                     .parameter(integer(QUERY, "limit", "How many streams at most"))
                     .handledBy(served -> held(served, request -> StreamPages
-                            .listing(served.learner(), request.query(), request.rights()).toBytes())),
+                            .listing(served.learner(),
+                                    new ReadParameters(request.query(), "prefix", "after", "limit").list(),
+                                    request.rights()).toBytes())),
             call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
                     .revealsNoNames()
                     .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),
@@ -134,15 +133,17 @@ final class PeerApi {
                 .parameter(integer(QUERY, "limit", "How many values at most"))
                 .parameter(texts("stream", "Only the values of these streams"))
                 .parameter(text(QUERY, "order", "oldest or newest")).parameter(LOG)
-                .parameter(ReadApi.CONSUMER).parameter(ReadApi.EPOCH);
+                .parameter(ReadApi.CONSUMER).parameter(ReadApi.EPOCH)
+                .handledBy(served -> {
+                    BinaryPages pages = new BinaryPages(served.learner().log(), checks(served));
+                    return held(served, request -> pages
+                            .page(ReadParameters.page(request.query()), request.exchange().readIndex() != null)
+                            .toBytes());
+                });
     }
 
     private static Handler held(ServedNode served, BudgetedAnswers.Maker maker) {
         return new BudgetedAnswers(served.subscribers().budget(), Call.BYTES, maker);
-    }
-
-    private static BinaryPages pages(ServedNode served) {
-        return new BinaryPages(served.learner().log(), checks(served));
     }
 
     private static PeerServer server(ServedNode served) {

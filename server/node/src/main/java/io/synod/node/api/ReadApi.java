@@ -189,8 +189,8 @@ public final class ReadApi {
                             + " (unavailable). Ask again, or another learner.",
                     "within 10000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
-            .handledBy(served -> request -> request
-                    .json(ReadPosition.await(served.learner().readIndexes(), request.query())));
+            .linearizable().handledBy(served -> request -> request.json(ReadPosition
+                    .await(served.learner().readIndexes(), request.query(), request.exchange().readIndex())));
 
     static final Call STREAMS = new Call("GET", "/api/streams", "listStreams", "List the streams")
             .at(LEARNER).limitedByHandler()

@@ -6,26 +6,23 @@ import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
-import io.synod.node.learner.log.ReadFence;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.LogCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValueMaker;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.schema.RecordJson;
-import io.synod.protocol.LogPosition;
-import io.synod.protocol.SessionId;
+import io.synod.protocol.read.ReadStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -55,34 +52,21 @@ final class ValueLines {
     /**
      * What is to be written.
      *
-     * @param start where to begin
      * @param to the last instance
      * @param limit how many values at most
-     * @param follow whether to wait for instances that are not delivered yet
-     * @param client the session whose values are wanted, or null for all
-     * @param logId names the log that the position is one of; null if the client did not say
      */
-    record Range(
-            ReadParameters.Start start,
-            long to,
-            long limit,
-            boolean follow,
-            @Nullable SessionId client,
-            @Nullable String logId,
-            ReadFence fence) {
+    record Range(LogCursor cursor, long to, long limit) {
 
         static Range of(ReadParameters given, DeliveredLog log) {
             boolean follow = given.flag("follow");
             // A log that grows faster than it is read would have no end.
             long to = given.number("to", follow ? Long.MAX_VALUE : log.last(), 1, Long.MAX_VALUE);
-            return new Range(
-                    given.start(log, follow ? "latest" : "earliest"),
-                    follow ? to : Math.min(to, log.last()),
-                    given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
-                    follow,
-                    given.client(),
-                    given.log(),
-                    given.fence(log));
+            LogCursor cursor =
+                    new LogCursor(log, given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST), false);
+            long limit = given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+            cursor.fence().admitDelivered();
+            cursor.requireSameLog();
+            return new Range(cursor, follow ? to : Math.min(to, log.last()), limit);
         }
     }
 
@@ -95,15 +79,14 @@ final class ValueLines {
     void write(Range range, Request request) throws IOException, InterruptedException {
         if (request.isHead()) {
             // Nothing would ever be sent, so nothing would show that the client has left.
-            begin(request, range.start().isComplete()).flush();
+            begin(request, range.cursor().isComplete()).flush();
             return;
         }
         if (!subscribers.enter()) {
             throw ProblemException.overloaded("there are " + subscribers.max()
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
         }
-        Interest interest = new Interest(range.client(), range.start().streams(), false, range.to());
-        try (LogWatch.Follower follower = subscribers.watch().follow(interest);
+        try (LogWatch.Follower follower = subscribers.watch().follow(range.cursor().interest(false, range.to()));
                 ReaderBudget.Hold hold = request.openHold(subscribers.budget())) {
             Writer writer = new Writer(range, request, hold);
             TokenWatch watch = TokenWatch.start(request.caller(), () -> {
@@ -133,6 +116,7 @@ final class ValueLines {
     private final class Writer extends ValueMaker {
 
         private final Range range;
+        private final LogCursor cursor;
         private final Request request;
         private final ReaderBudget.Hold hold;
         private final Queue<Line> lines = new ArrayDeque<>();
@@ -141,7 +125,6 @@ final class ValueLines {
         private long left;
         private long writtenNanos = System.nanoTime();
         private boolean isInAppend;
-        private boolean isComplete = true;
         private @Nullable String takenSession;
         private long takenNumber;
         private @Nullable OutputStream out;
@@ -149,6 +132,7 @@ final class ValueLines {
         Writer(Range range, Request request, ReaderBudget.Hold hold) {
             this.hold = hold;
             this.range = range;
+            this.cursor = range.cursor();
             this.request = request;
             this.left = range.limit();
         }
@@ -171,15 +155,11 @@ final class ValueLines {
             }
         }
 
-        private void requireSameLog() {
-            ReadProblems.requireSameLog(log, range.logId(), range.start().position());
-        }
-
         private void write(LogWatch.Follower follower) throws IOException, InterruptedException {
-            LogPosition position = copy(null);
+            copy();
             String end = null;
             long quietNanosMax = follower.spread(idleNanos);
-            while (left > 0 && position.instance() <= range.to() && end == null) {
+            while (left > 0 && cursor.position().instance() <= range.to() && end == null) {
                 requireToken();
                 // Instances without a wanted value may wake the reader all the time, so only the clock can tell.
                 if (System.nanoTime() - writtenNanos >= quietNanosMax) {
@@ -187,28 +167,27 @@ final class ValueLines {
                     out().flush();
                     writtenNanos = System.nanoTime();
                 }
-                if (position.instance() <= log.last()) {
+                if (cursor.position().instance() <= log.last()) {
                     LogWatch.letOthersRead();
                 } else {
                     out().flush();
-                    LogPosition more = follower.await(position, writtenNanos + quietNanosMax - System.nanoTime());
-                    requireSameLog();
+                    boolean hasMore = cursor.await(follower, writtenNanos + quietNanosMax - System.nanoTime());
+                    cursor.requireSameLog();
                     end = ended(follower);
                     if (end == null) {
-                        range.fence().admitDelivered();
+                        cursor.fence().admitDelivered();
                     }
                     requireToken();
                     String paused = log.paused();
-                    if (more == null && end == null && paused != null) {
+                    if (!hasMore && end == null && paused != null) {
                         writeProblem(log.lacksRoom()
                                 ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
                                 : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
                         return;
                     }
-                    position = more == null ? follower.passed(position) : more;
                 }
                 try {
-                    position = copy(position);
+                    copy();
                 } catch (PositionGoneException e) {
                     writeProblem(ReadProblems.gone(e));
                     return;
@@ -223,18 +202,13 @@ final class ValueLines {
             out().flush();
         }
 
-        /**
-         * Reads from a position on, or from the start, and then writes the lines. Returns where to continue, which is
-         * the same position if there is no memory for now.
-         */
-        private LogPosition copy(@Nullable LogPosition from) throws IOException, InterruptedException {
+        /** Reads on and then writes the lines, unless there is no memory for now. */
+        private void copy() throws IOException, InterruptedException {
             if (!hold.reserve()) {
-                // A new reader is refused instead.
-                return Objects.requireNonNull(from);
+                return;
             }
             try {
-                return from == null ? range.start().read(log, VALUES_A_READ, hold.readBytes(), this)
-                        : log.read(from, VALUES_A_READ, hold.readBytes(), range.start().selection(), this);
+                cursor.read(VALUES_A_READ, hold.readBytes(), this);
             } finally {
                 // The values before a refusal are written too.
                 writeLines();
@@ -263,23 +237,16 @@ final class ValueLines {
         private OutputStream out() throws IOException {
             OutputStream opened = out;
             if (opened == null) {
-                opened = begin(request, isComplete);
+                opened = begin(request, cursor.isComplete());
                 out = opened;
             }
             return opened;
         }
 
         @Override
-        public void dropped() {
-            isComplete = false;
-        }
-
-        @Override
-        protected boolean wants(long instance, SessionId session) {
-            requireSameLog();
-            range.fence().admit(instance);
-            return (left > 0 || isInAppend) && instance <= range.to()
-                    && (range.client() == null || range.client().equals(session));
+        protected boolean wants(long instance) {
+            cursor.requireSameLog();
+            return (left > 0 || isInAppend) && instance <= range.to();
         }
 
         @Override

@@ -8,7 +8,6 @@ import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadPosition;
-import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.reading.subscription.Subscribers;
@@ -40,7 +39,6 @@ public final class ValueReads implements Handler {
         if (accept != null && accept.contains(ValueLines.MEDIA_TYPE)) {
             ValueLines.Range range = ValueLines.Range.of(new ReadParameters(request.query(), "from", "stream", "to",
                     "limit", "follow", "client", "log", "consumer", "epoch"), log);
-            ReadProblems.requireSameLog(log, range.logId(), range.start().position());
             lines.write(range, request);
             return;
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationConnection implements Multiplexer.End, EndingWebSocket {
 
     private static final Logger log = Logger.of(ApplicationConnection.class);
-    private static final int MALFORMED = 1_002;
+    static final int MALFORMED = 1_002;
     /** The library has two sessions, and the thread of an ended session's channel may linger for a moment. */
     private static final int SESSIONS_MAX = 16;
 
@@ -58,7 +58,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         try {
             if (channels.isOpen()) {
                 channels.receive(message);
-                calls.beginAdded(heardNanos);
+                calls.beginAdded(head -> all.calls().isLinearizable(head.method(), head.path()), heardNanos);
             }
             if (channels.bufferedBytes() > BUFFERED_BYTES_MAX) {
                 end(MALFORMED, "the application sends beyond its windows, or takes no answers");
@@ -166,10 +166,10 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many answers share a message
-    private void answer(CallQueue.Turn turn) {
-        Channel channel = turn.channel();
+    private void answer(CallQueue.ReadyCall call) {
+        Channel channel = call.channel();
         serve(channel, () -> {
-            ChannelExchange exchange = ChannelExchange.read(channels, channel, handshake, turn.hasReadIndex());
+            ChannelExchange exchange = ChannelExchange.read(channels, call, handshake);
             Caller caller = handshake.caller();
             if (caller != null && !caller.isValid()) {
                 // The guard would count each call until the token's watch has noticed as a wrong try.

@@ -3,7 +3,9 @@ package io.synod.node.connection;
 import io.synod.connection.CallHead;
 import io.synod.connection.Channel;
 import io.synod.learner.output.ReadIndex;
-import io.synod.protocol.stream.PagePaths;
+import io.synod.submission.StreamCalls;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +16,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the calls of one connection, a bounded number at a time. A linearizable page gets its thread only when its read
+ * Runs the calls of one connection, a bounded number at a time. A linearizable call gets its thread only when its read
  * index is there. So any number of reads share a question to the acceptors, and none holds up other calls meanwhile.
  * Thread-safe.
  */
@@ -28,24 +31,27 @@ final class CallQueue {
     private static final int OPEN_MAX = RUNNING_MAX + 4_096;
     /** A read without an index after this time goes on as any other call, whose handler knows how to refuse it. */
     private static final long INDEX_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final String READ = "GET " + PagePaths.LINEARIZABLE + "?";
-
-    /** A call whose turn has come, or that waits for a thread. */
-    record Turn(Channel channel, boolean hasReadIndex) {}
+    
+    /**
+     * A call that can be answered.
+     *
+     * @param head null if it has not come with the channel's opening
+     */
+    record ReadyCall(Channel channel, @Nullable CallHead head, @Nullable ReadIndex readIndex) {}
 
     /** A read index that a call waits for, and since when. */
     private record Asked(CompletableFuture<ReadIndex> index, long sinceNanos) {}
 
     private final Executor threads;
     private final Supplier<CompletableFuture<ReadIndex>> readIndexes;
-    private final Consumer<Turn> server;
+    private final Consumer<ReadyCall> server;
     private final Consumer<Throwable> onFailure;
     private final Semaphore places = new Semaphore(OPEN_MAX);
     /** The calls of the message that is being received. Only the receiving thread uses the list. */
     private final List<Channel> arrived = new ArrayList<>();
     private final Map<Channel, Asked> asked = new ConcurrentHashMap<>();
     /** This object's monitor guards these three fields. */
-    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
+    private final ArrayDeque<ReadyCall> waiting = new ArrayDeque<>();
     private int running;
     private boolean isStarting;
 
@@ -53,7 +59,7 @@ final class CallQueue {
      * @param server answers a call, and throws nothing
      * @param onFailure is told if no thread can be started, and must end the connection
      */
-    CallQueue(Executor threads, Supplier<CompletableFuture<ReadIndex>> readIndexes, Consumer<Turn> server,
+    CallQueue(Executor threads, Supplier<CompletableFuture<ReadIndex>> readIndexes, Consumer<ReadyCall> server,
             Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         this.threads = threads;
@@ -67,20 +73,31 @@ final class CallQueue {
     }
 
     /** Begins the calls that were added. Their requests have mostly come in the same message. */
-    void beginAdded(long nowNanos) {
+    void beginAdded(Predicate<CallHead> isLinearizable, long nowNanos) {
         for (Channel channel : arrived) {
-            if (CallHead.hasCome(channel, READ)) {
+            CallHead head = headOf(channel);
+            if (head != null && isLinearizable.test(head)) {
                 CompletableFuture<ReadIndex> index = readIndexes.get();
                 asked.put(channel, new Asked(index, nowNanos));
                 var unused = index.whenComplete((reached, failure) -> {
                     asked.remove(channel);
-                    run(new Turn(channel, failure == null));
+                    run(new ReadyCall(channel, head, reached));
                 });
             } else {
-                run(new Turn(channel, false));
+                run(new ReadyCall(channel, head, null));
             }
         }
         arrived.clear();
+    }
+
+    private static @Nullable CallHead headOf(Channel channel) {
+        try {
+            ByteBuffer message = channel.poll();
+            return message == null ? null : CallHead.read(message);
+        } catch (IOException e) {
+            channel.close(ApplicationConnection.MALFORMED, StreamCalls.why(e));
+            return null;
+        }
     }
 
     /** Stops waiting for the read indexes that are late. */
@@ -101,16 +118,16 @@ final class CallQueue {
         return running > 1;
     }
 
-    private void run(Turn turn) {
+    private void run(ReadyCall call) {
         synchronized (this) {
-            waiting.add(turn);
+            waiting.add(call);
         }
         startThread();
     }
 
     /** Each thread starts the next, so the node's loop starts only one for all the reads of a read index. */
     private void startThread() {
-        Turn first;
+        ReadyCall first;
         synchronized (this) {
             if (isStarting || running == RUNNING_MAX || waiting.isEmpty()) {
                 return;
@@ -126,18 +143,18 @@ final class CallQueue {
         }
     }
 
-    private void work(Turn first) {
+    private void work(ReadyCall first) {
         synchronized (this) {
             isStarting = false;
         }
         startThread();
-        for (Turn next = first; next != null; next = next()) {
+        for (ReadyCall next = first; next != null; next = next()) {
             server.accept(next);
             places.release();
         }
     }
 
-    private synchronized @Nullable Turn next() {
+    private synchronized @Nullable ReadyCall next() {
         running -= waiting.isEmpty() ? 1 : 0;
         return waiting.poll();
     }

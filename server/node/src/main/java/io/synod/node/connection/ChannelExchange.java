@@ -6,10 +6,10 @@ import io.synod.connection.Channel;
 import io.synod.connection.ChannelInput;
 import io.synod.connection.ChannelOutput;
 import io.synod.connection.Multiplexer;
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
-import io.synod.answer.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ public final class ChannelExchange implements Exchange {
     private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
     /** A request has no fragment. A learner that forwards a call would drop what follows its sign, after the check. */
-    private static final Pattern LINE = Pattern.compile("([A-Z]{1,10}) (/[!\"$-~]*)");
+    private static final Pattern LINE = Pattern.compile("[A-Z]{1,10} /[!\"$-~]*");
 
     private final Multiplexer connection;
     private final Channel channel;
@@ -41,42 +40,41 @@ public final class ChannelExchange implements Exchange {
     private final InputStream body;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final String path;
-    private final boolean hasReadIndex;
+    private final @Nullable ReadIndex readIndex;
     private int status;
     private @Nullable ChannelOutput answer;
     private long answerBytes;
     private boolean isHandedOver;
 
     private ChannelExchange(Multiplexer connection, Channel channel, Connections.Handshake handshake, CallHead head,
-            Matcher line, boolean hasReadIndex) {
+            @Nullable ReadIndex readIndex) {
         this.connection = connection;
-        this.hasReadIndex = hasReadIndex;
+        this.readIndex = readIndex;
         this.channel = channel;
         this.handshake = handshake;
         this.head = head;
-        this.method = line.group(1);
-        this.target = line.group(2);
-        this.path = target.split("\\?", 2)[0];
+        this.method = head.method();
+        this.target = head.target();
+        this.path = head.path();
         this.body = new ChannelInput(channel, head.bodyBytes(), SILENCE_NANOS_MAX);
     }
 
     /** Waits for the head of a request. */
-    static ChannelExchange read(Multiplexer connection, Channel channel, Connections.Handshake handshake,
-            boolean hasReadIndex) throws IOException, InterruptedException {
-        CallHead head = CallHead.take(channel, SILENCE_NANOS_MAX);
-        Matcher line = LINE.matcher(head.line());
-        if (!line.matches() || head.bodyBytes() < 0) {
+    static ChannelExchange read(Multiplexer connection, CallQueue.ReadyCall call, Connections.Handshake handshake)
+            throws IOException, InterruptedException {
+        CallHead head = call.head() == null ? CallHead.take(call.channel(), SILENCE_NANOS_MAX) : call.head();
+        if (!LINE.matcher(head.line()).matches() || head.bodyBytes() < 0) {
             throw new ProtocolException("a request needs a method, a path and the length of its body");
         }
         // A call has the rights of its connection, and cannot become a WebSocket itself.
         head.headers().remove("Upgrade");
         head.headers().compute("Authorization", (name, own) -> handshake.authorization());
-        return new ChannelExchange(connection, channel, handshake, head, line, hasReadIndex);
+        return new ChannelExchange(connection, call.channel(), handshake, head, call.readIndex());
     }
 
-    /** Returns whether the learner has reached a read index that it asked for after a request had come. */
-    public static boolean hasReadIndex(Request request) {
-        return request.exchange() instanceof ChannelExchange own && own.hasReadIndex;
+    @Override
+    public @Nullable ReadIndex readIndex() {
+        return readIndex;
     }
 
     /**

@@ -5,18 +5,19 @@ import io.synod.connection.ChannelEndedException;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.Subscription;
 import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.protocol.read.ReadRequest;
+import io.synod.protocol.read.ReadStart;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Sends the frames of a {@link Subscriber} through a channel. A message of the application asks for the progress. */
 public final class ChannelSubscription implements SubscriberSocket {
@@ -44,9 +45,10 @@ public final class ChannelSubscription implements SubscriberSocket {
      */
     public static void start(Request request, Subscribers subscribers, DeliveredLog log) throws IOException {
         ChannelExchange exchange = ChannelExchange.of(request);
-        String object = request.find("object");
-        Map<String, String[]> query = new LinkedHashMap<>(request.query());
-        if (query.remove("object") != null && (object == null || query.containsKey("stream"))) {
+        ReadParameters given = new ReadParameters(request.query(), "from", "stream", "object", "client", "log",
+                "progress", "consumer", "epoch");
+        ReadRequest read = given.read(ReadStart.Edge.LATEST);
+        if (read.object() != null && !read.streams().isEmpty()) {
             throw ProblemException.badRequest("a subscription names either streams or one object");
         }
         if (exchange.origin().stalledBytes() >= STALLED_BYTES_MAX) {
@@ -54,10 +56,10 @@ public final class ChannelSubscription implements SubscriberSocket {
             throw ProblemException.overloaded("the readers of this connection have not taken "
                     + (STALLED_BYTES_MAX >> 20) + " MiB that were sent to them; close the readers that are not used");
         }
-        Subscription asked = subscribers.admit(query);
+        Subscription asked = subscribers.admit(read, given.flag("progress") || read.object() != null);
         ChannelSubscription socket =
                 new ChannelSubscription(exchange.handOver(), exchange.source(), request.application());
-        subscribers.subscribe(object == null ? asked : asked.ofObject(object), socket,
+        subscribers.subscribe(asked, socket,
                 new Frames.Binary(socket, log, Frames.TIMED_PROTOCOL), Long.MAX_VALUE, subscriber -> {
                     socket.channel.listen(() -> socket.onNews(subscriber));
                     socket.onNews(subscriber);

@@ -81,6 +81,7 @@ public final class Call {
     private boolean sealed;
     private boolean boundsOwnBody;
     private boolean strict;
+    private boolean linearizable;
     private @Nullable Function<ServedNode, Handler> handler;
 
     /**
@@ -187,6 +188,16 @@ public final class Call {
     public Call strict() {
         strict = true;
         return this;
+    }
+
+    /** Says that the handler needs a read index, which a server may {@linkplain Exchange#readIndex wait for}. */
+    public Call linearizable() {
+        linearizable = true;
+        return this;
+    }
+
+    boolean isLinearizable() {
+        return linearizable;
     }
 
     boolean isStrict() {

@@ -63,6 +63,12 @@ public final class CallServer {
         return handlers.containsKey(call) ? call : null;
     }
 
+    /** Returns whether the handler of a request needs a read index. */
+    public boolean isLinearizable(String method, String path) {
+        Call call = table.find(method, path);
+        return call != null && call.isLinearizable();
+    }
+
     /**
      * Answers a request on the calling thread.
      *

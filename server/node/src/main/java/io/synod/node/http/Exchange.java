@@ -1,5 +1,6 @@
 package io.synod.node.http;
 
+import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.peer.PeerExchange;
 import io.synod.node.problem.ProblemException;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One request and its answer. Each HTTP server implements it for {@link CallServer}. One thread uses it. */
 public interface Exchange extends PeerExchange {
@@ -97,4 +99,9 @@ public interface Exchange extends PeerExchange {
 
     /** Shortens the time for which a write waits. The guard asks for this if it admits a caller without a token. */
     default void distrust() {}
+
+    /** Returns a read index that was asked for after the request had come, and is reached; null if there is none. */
+    default @Nullable ReadIndex readIndex() {
+        return null;
+    }
 }

@@ -52,11 +52,13 @@ public record ReadPosition(String log, long instance) {
     /**
      * Waits for the linearizable read index, as long as the parameter {@code wait} says.
      *
+     * @param reached the read index if the server has already waited for it
      * @throws ProblemException if the query is wrong, or the learner does not get there
      */
-    public static ReadPosition await(ReadIndexes points, Map<String, String[]> query) throws InterruptedException {
-        ReadIndex readIndex =
-                points.await(new ReadParameters(query, "wait").number("wait", WAIT_MILLIS_DEFAULT, 1, WAIT_MILLIS_MAX));
+    public static ReadPosition await(ReadIndexes points, Map<String, String[]> query, @Nullable ReadIndex reached)
+            throws InterruptedException {
+        long millis = new ReadParameters(query, "wait").number("wait", WAIT_MILLIS_DEFAULT, 1, WAIT_MILLIS_MAX);
+        ReadIndex readIndex = reached == null ? points.await(millis) : reached;
         return new ReadPosition(readIndex.logId().toString(), readIndex.instance());
     }
 }

@@ -88,7 +88,7 @@ public final class StreamChecks {
      * before.
      */
     public void awaitPresent() throws InterruptedException {
-        var unused = ReadPosition.await(readIndexes, Map.of());
+        var unused = readIndexes.await(ReadPosition.WAIT_MILLIS_DEFAULT);
         for (long end = scheduler.nanoTime() + BEGIN_NANOS; log.last() == 0; scheduler.sleep(BEGIN_POLL)) {
             if (scheduler.nanoTime() - end > 0) {
                 throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
@@ -109,7 +109,7 @@ public final class StreamChecks {
             throw ProblemException.badRequest("the body is not an append");
         }
         rights.requireConditions(append);
-        return check(new ReadParameters(query, "log").log(), append).toBytes();
+        return check(new ReadParameters(query, "log").text("log"), append).toBytes();
     }
 
     /**

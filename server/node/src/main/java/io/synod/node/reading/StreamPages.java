@@ -16,15 +16,14 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.read.ListRequest;
 import io.synod.protocol.stream.StreamFilter;
-import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The list of streams, page by page. Thread-safe. */
@@ -86,7 +85,7 @@ public final class StreamPages {
         ReadParameters given = new ReadParameters(query, "prefix", "after", "limit", "linearizable");
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
         boolean wasComplete = admit(log);
-        StreamList list = list(given, rights, INDEX_WAIT);
+        StreamList list = list(given.list(), rights, INDEX_WAIT);
         LogId logId = log.logId();
         return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list), logId.toString(),
                 list.lastInstance(), admit(log) && wasComplete, ReadPosition.confirmation(readIndex, logId),
@@ -97,21 +96,15 @@ public final class StreamPages {
     /**
      * Returns a page for the library. It covers all that was delivered anywhere before the call.
      *
-     * @throws ProblemException if the query is wrong, or this learner cannot give the page
+     * @throws ProblemException if this learner cannot give the page
      */
-    public static StreamListing listing(LearnerPart learner, Map<String, String[]> query) throws InterruptedException {
-        return listing(learner, query, Rights.ALL);
-    }
-
-    /** As {@link #listing(LearnerPart, Map)}, with only the streams that a caller may read. */
-    public static StreamListing listing(LearnerPart learner, Map<String, String[]> query, Rights rights)
+    public static StreamListing listing(LearnerPart learner, ListRequest request, Rights rights)
             throws InterruptedException {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         try {
             boolean wasComplete = admit(log);
-            StreamList list = new StreamPages(log, learner.index())
-                    .list(new ReadParameters(query, "prefix", "after", "limit"), rights, INDEX_WAIT_OF_LIBRARY);
+            StreamList list = new StreamPages(log, learner.index()).list(request, rights, INDEX_WAIT_OF_LIBRARY);
             return new StreamListing(log.logId(), list.streams().stream().map(StreamPages::item).toList(),
                     nextOf(list), admit(log) && wasComplete);
         } catch (RecordDamagedException e) {
@@ -126,10 +119,8 @@ public final class StreamPages {
     }
 
     /** Asks the index for each granted prefix, since the cursor and the gaps of a filtered page would show others. */
-    private StreamList list(ReadParameters given, Rights rights, Duration timeout) throws InterruptedException {
-        NameRange range = new NameRange(bytesOf(given, "prefix", StreamLimits::prefix),
-                bytesOf(given, "after", name -> StreamLimits.name("stream", name)));
-        int limit = (int) given.number("limit", StreamLimits.LISTED_DEFAULT, 1, StreamLimits.LISTED_MAX);
+    private StreamList list(ListRequest range, Rights rights, Duration timeout) throws InterruptedException {
+        int limit = range.limit();
         List<Bytes> prefixes = rights.streamsWithin(range.prefix().utf8()).stream().map(Bytes::ofUtf8)
                 .sorted(NameRange.ORDER).toList();
         List<StreamEnd> streams = new ArrayList<>();
@@ -156,15 +147,6 @@ public final class StreamPages {
                             + index.lastIndexed() + " of " + log.last() + "; ask again, or ask another learner");
         }
         return list;
-    }
-
-    private static Bytes bytesOf(ReadParameters given, String parameter, Function<String, Bytes> check) {
-        String text = given.text(parameter);
-        try {
-            return text == null || text.isEmpty() ? Bytes.EMPTY : check.apply(text);
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(parameter + " is wrong: " + e.getMessage());
-        }
     }
 
     private static @Nullable String nextOf(StreamList list) {

@@ -21,7 +21,7 @@ public abstract class ValueMaker implements DeliveredLog.ValueConsumer {
     private @Nullable String time;
 
     /** Returns whether the next value is wanted. */
-    protected boolean wants(long instance, SessionId session) {
+    protected boolean wants(long instance) {
         return true;
     }
 
@@ -38,14 +38,14 @@ public abstract class ValueMaker implements DeliveredLog.ValueConsumer {
 
     @Override
     public final void accept(long instance, int index, SessionId session, long number, Bytes value) {
-        if (wants(instance, session)) {
+        if (wants(instance)) {
             take(make(instance, index, session, number, value, Labels.NONE, false), false);
         }
     }
 
     @Override
     public final void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
-        if (wants(instance, session)) {
+        if (wants(instance)) {
             take(make(instance, index, session, number, value.value(), value.labels(), value.isErased()),
                     value.hasMore());
         }

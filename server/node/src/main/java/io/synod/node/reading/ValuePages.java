@@ -4,15 +4,13 @@ import io.synod.answer.DeliveredValue;
 import io.synod.answer.ValuePage;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.log.Interest;
-import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
-import io.synod.node.learner.log.ReadFence;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.protocol.SessionId;
+import io.synod.protocol.read.ReadRequest;
+import io.synod.protocol.read.ReadStart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,78 +57,57 @@ public final class ValuePages {
         ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log",
                 "linearizable", "consumer", "epoch");
         boolean backwards = given.isNewestFirst();
-        if (backwards && (given.text("wait") != null || given.client() != null)) {
+        ReadRequest request = given.read(backwards ? ReadStart.Edge.LATEST : ReadStart.Edge.HELD);
+        if (backwards && (given.text("wait") != null || request.session() != null)) {
             throw ProblemException.badRequest("order=newest takes neither wait nor client");
         }
         int limit = (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
-        ReadParameters.Start start =
-                backwards || given.text("from") != null ? given.start(log, "latest") : given.ownStart(log);
-        Reader reader = new Reader(start, given.client(), limit, readIndex);
-        ReadProblems.requireSameLog(log, given.log(), start.position());
-        ReadFence fence = given.fence(log);
-        ValuePage page =
-                backwards ? pageBackwards(reader, hold)
-                        : page(reader, Duration.ofMillis(waitMillis).toNanos(), hold);
+        LogCursor cursor = new LogCursor(log, request, backwards);
+        cursor.requireSameLog();
+        cursor.fence().admitDelivered();
+        Reader reader = new Reader(cursor, limit);
+        reserve(hold);
+        if (backwards) {
+            reader.readBackwards();
+        } else if (!reader.read() && waitMillis > 0) {
+            awaitValues(reader, Duration.ofMillis(waitMillis).toNanos(), hold);
+        }
+        ValuePage page = pageOf(reader, readIndex);
         hold.keep(reader.heldBytes);
         // The log may have become known while there was nothing to read.
-        ReadProblems.requireSameLog(log, given.log(), start.position());
-        fence.admitDelivered();
+        cursor.requireSameLog();
+        cursor.fence().admitDelivered();
         return page;
     }
 
-    private ValuePage page(Reader reader, long waitNanos, ReaderBudget.Hold hold) throws InterruptedException {
+    /** Instances that deliver nothing are passed without an answer. The first read gets what has come meanwhile. */
+    private void awaitValues(Reader reader, long waitNanos, ReaderBudget.Hold hold) throws InterruptedException {
         long deadline = System.nanoTime() + waitNanos;
-        reserve(hold);
-        LogPosition next = reader.read(null);
-        if (reader.foundNothing() && waitNanos > 0) {
-            try (LogWatch.Follower follower = watch.follow(Interest.of(reader.client, reader.start.streams()))) {
-                // What came before it followed.
-                next = reader.read(next);
-                // Instances that deliver nothing are passed by without an answer.
-                while (reader.foundNothing()) {
-                    hold.release();
-                    LogPosition more = follower.await(next, deadline - System.nanoTime());
-                    if (more == null) {
-                        next = follower.passed(next);
-                        break;
-                    }
-                    reserve(hold);
-                    next = reader.read(more);
+        try (LogWatch.Follower follower = watch.follow(reader.cursor.interest(false, Long.MAX_VALUE))) {
+            while (!reader.read()) {
+                hold.release();
+                if (!reader.cursor.await(follower, deadline - System.nanoTime())) {
+                    return;
                 }
+                reserve(hold);
             }
         }
-        return pageOf(reader, next, log.first(), !reader.hasDropped);
     }
 
-    private ValuePage pageBackwards(Reader reader, ReaderBudget.Hold hold) throws InterruptedException {
-        reserve(hold);
-        LogPosition next = reader.start.position();
-        LogPosition first = LogPosition.atStartOf(log.first());
-        for (int reads = 0; reads < READS_MAX && reader.values.isEmpty()
-                && (reads == 0 || !next.equals(first)); reads++) {
-            next = LogSearch.readBackwards(log, next, reader.limit, PAGE_BYTES_MAX, reader.start.selection(), reader);
-        }
-        LogPosition oldest = reader.values.isEmpty() ? null
-                : new LogPosition(reader.values.getLast().instance(), reader.values.getLast().index());
-        long held = log.first();
-        next = log.cluster().continueBackwards(reader.start.streams(), held, next, oldest);
-        return pageOf(reader, next, held, LogPosition.atStartOf(held).isBefore(next)
-                || !log.origins().mayBeginBefore(reader.start.streams(), held));
-    }
-
-    private ValuePage pageOf(Reader reader, LogPosition next, long first, boolean isComplete) {
-        boolean hasErased = reader.start.selection().hasOmittedErased()
+    private ValuePage pageOf(Reader reader, @Nullable ReadIndex readIndex) {
+        LogPosition next = reader.cursor.position();
+        boolean hasErased = reader.cursor.hasOmittedErased()
                 || reader.values.stream().anyMatch(value -> value.erased() != null);
         // What came after the read is left out, or a reader of a busy log would need another page to see the end.
         long reached = next.index() == 0 ? next.instance() - 1 : next.instance();
         long last = Math.min(log.last(), Math.max(reader.lastBeforeRead, reached));
         LogId logId = log.logId();
-        return new ValuePage(logId.toString(), reader.values, next.toString(), first, last,
-                isComplete, hasErased,
-                reader.lastErasure, ReadPosition.confirmation(reader.readIndex, logId), log.stopped(), log.paused());
+        return new ValuePage(logId.toString(), reader.values, next.toString(), reader.cursor.first(), last,
+                reader.cursor.isComplete(), hasErased,
+                reader.lastErasure, ReadPosition.confirmation(readIndex, logId), log.stopped(), log.paused());
     }
 
     private static void reserve(ReaderBudget.Hold hold) throws InterruptedException {
@@ -162,67 +139,49 @@ public final class ValuePages {
     /** Reads the values of one page. */
     private final class Reader extends ValueMaker {
 
-        private final ReadParameters.Start start;
-        private final @Nullable SessionId client;
+        private final LogCursor cursor;
         private final int limit;
-        private final @Nullable ReadIndex readIndex;
         /** An erasure hides its values only once its instance counts as delivered. */
         private final long lastErasure = Math.min(log.erasures().newest(), log.last());
         private final List<DeliveredValue> values = new ArrayList<>();
         private long heldBytes;
-        private boolean brokeOff;
-        private boolean hasDropped;
         private boolean isInAppend;
         /** The log's last instance when the latest read forwards began. */
         private long lastBeforeRead = Long.MAX_VALUE;
 
-        Reader(ReadParameters.Start start, @Nullable SessionId client, int limit, @Nullable ReadIndex readIndex) {
-            this.start = start;
-            this.client = client;
+        Reader(LogCursor cursor, int limit) {
+            this.cursor = cursor;
             this.limit = limit;
-            this.readIndex = readIndex;
         }
 
-        /** Whether there is nothing for this page up to the end of the log. */
-        boolean foundNothing() {
-            return values.isEmpty() && !brokeOff;
-        }
-
-        /**
-         * Reads from a position on, or from the start; ends with the first values, at the end of the log, or when
-         * enough was looked at in vain.
-         *
-         * @return where to continue
-         */
-        LogPosition read(@Nullable LogPosition from) {
+        /** Reads until there are values, or enough was looked at in vain. Returns false if the log ends first. */
+        boolean read() {
             lastBeforeRead = log.last();
-            int valuesMax = client == null ? limit : VALUES_A_SCAN;
-            LogPosition next = from == null
-                    ? start.readPage(log, valuesMax, PAGE_BYTES_MAX, this)
-                    : log.read(from, valuesMax, PAGE_BYTES_MAX, start.selection(), this);
-            for (int reads = 1; values.isEmpty() && next.instance() <= log.last(); reads++) {
-                if (reads == READS_MAX) {
-                    brokeOff = true;
-                    return next;
+            boolean isOfSession = cursor.request().session() != null;
+            for (int reads = 0; reads < READS_MAX && values.isEmpty(); reads++) {
+                cursor.readPage(isOfSession ? VALUES_A_SCAN : limit, PAGE_BYTES_MAX, this);
+                if (values.isEmpty() && cursor.position().instance() > log.last()) {
+                    return false;
                 }
-                next = log.read(next, valuesMax, PAGE_BYTES_MAX, start.selection(), this);
             }
-            if (client == null || values.size() < limit) {
-                return next;
+            if (isOfSession && values.size() >= limit) {
+                // More was looked at than there is room for.
+                cursor.moveTo(new LogPosition(values.getLast().instance(), values.getLast().index() + 1));
             }
-            // More was looked at than there is room for.
-            DeliveredValue last = values.getLast();
-            return new LogPosition(last.instance(), last.index() + 1);
+            return true;
+        }
+
+        void readBackwards() {
+            int reads = 0;
+            do {
+                cursor.readPageBackwards(limit, PAGE_BYTES_MAX, this);
+            } while (++reads < READS_MAX && values.isEmpty()
+                    && LogPosition.atStartOf(cursor.first()).isBefore(cursor.position()));
         }
 
         @Override
-        public void dropped() {
-            hasDropped = true;
-        }
-
-        @Override
-        protected boolean wants(long instance, SessionId session) {
-            return client == null || client.equals(session) && (values.size() < limit || isInAppend);
+        protected boolean wants(long instance) {
+            return cursor.request().session() == null || values.size() < limit || isInAppend;
         }
 
         @Override

@@ -7,7 +7,7 @@ import io.synod.connection.Channel;
 import io.synod.connection.Multiplexer;
 import io.synod.learner.output.ReadIndex;
 import io.synod.protocol.LogId;
-import io.synod.protocol.stream.PagePaths;
+import io.synod.protocol.read.PageRequest;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class CallQueueTests implements Multiplexer.End {
     private final CallQueue calls = new CallQueue(Runnable::run, () -> {
         asked.add(new CompletableFuture<>());
         return asked.getLast();
-    }, turn -> served.add(turn.hasReadIndex()), _ -> {});
+    }, call -> served.add(call.readIndex() != null), _ -> {});
     private final Multiplexer connection = new Multiplexer(this);
     private long channels;
 
@@ -46,15 +46,15 @@ class CallQueueTests implements Multiplexer.End {
         channels++;
         connection.receive(ByteBuffer.allocate(200).put((byte) 2).putLong(channels).putInt(1).put((byte) 1)
                 .put((byte) 4).putLong(channels).putInt(head.remaining()).put(head).flip());
-        calls.beginAdded(0);
+        calls.beginAdded(read -> read.path().equals(PageRequest.LINEARIZABLE_PATH), 0);
     }
 
     @Test
     void readsThatWaitForTheirIndexHoldUpNoOtherCall() throws ProtocolException {
         for (int i = 0; i < 100; i++) {
-            get(PagePaths.LINEARIZABLE);
+            get(PageRequest.LINEARIZABLE_PATH);
         }
-        get(PagePaths.LOCAL);
+        get(PageRequest.LOCAL_PATH);
         assertThat(asked).hasSize(100);
         assertThat(served).containsExactly(false);
         asked.getFirst().complete(new ReadIndex(1, new LogId(7), 3));
@@ -63,8 +63,8 @@ class CallQueueTests implements Multiplexer.End {
 
     @Test
     void m11AReadWhoseIndexFailsOrIsLateDoesNotPassForConfirmed() throws ProtocolException {
-        get(PagePaths.LINEARIZABLE);
-        get(PagePaths.LINEARIZABLE);
+        get(PageRequest.LINEARIZABLE_PATH);
+        get(PageRequest.LINEARIZABLE_PATH);
         asked.getFirst().completeExceptionally(new IllegalStateException("the learner is no member"));
         calls.expire(1);
         assertThat(served).containsExactly(false);

@@ -55,7 +55,7 @@ class ReadsByTimeTests {
     }
 
     private static LogPosition subscribedAt(DeliveredLog log, long millis) {
-        return Subscription.of(Map.of("from", time(millis)), log).start().position();
+        return Subscription.of(Map.of("from", time(millis)), log).cursor().position();
     }
 
     @Test
@@ -70,14 +70,14 @@ class ReadsByTimeTests {
     void aReadFromATimeThatTheLogHasNotReachedGetsNothingEarlierAndThenEverything() {
         DeliveredLog log = new DeliveredLog(16, Long.MAX_VALUE);
         append(log, 10);
-        ReadParameters.Start start = Subscription.of(Map.of("from", time(50)), log).start();
+        LogCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
         LongStream.of(20, UNTIMED, 49, 50, 48, 60).forEach(millis -> append(log, millis));
 
         List<Long> read = new ArrayList<>();
-        LogPosition next = start.read(log, 100, Long.MAX_VALUE, (instance, _, _, _, _) -> read.add(instance));
+        start.read(100, Long.MAX_VALUE, (instance, _, _, _, _) -> read.add(instance));
 
         assertThat(read).as("the value without a time, and all from the time on").containsExactly(3L, 5L, 6L, 7L);
-        assertThat(next).isEqualTo(LogPosition.atStartOf(8));
+        assertThat(start.position()).isEqualTo(LogPosition.atStartOf(8));
     }
 
     /** Instance i has the time 10 i or no time, in every combination. */
@@ -141,9 +141,9 @@ class ReadsByTimeTests {
         DeliveredLog log = new DeliveredLog(4, Long.MAX_VALUE);
         LongStream.of(10, 20, UNTIMED, UNTIMED, UNTIMED, UNTIMED, 70).forEach(millis -> append(log, millis));
 
-        ReadParameters.Start start = Subscription.of(Map.of("from", time(50)), log).start();
+        LogCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
 
         assertThat(start.position().instance()).isEqualTo(log.first()).isEqualTo(4);
-        assertThat(start.earliest()).as("so the reader is told that values may be missing").isTrue();
+        assertThat(start.seeksEarliest()).as("so the reader is told that values may be missing").isTrue();
     }
 }

@@ -2,7 +2,7 @@ package io.synod.simulation.application;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.Failover;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.replicate.copy.CopyMachine;
 import io.synod.internal.replicate.copy.LoadStep;
 import io.synod.internal.replicate.snapshot.SnapshotStore;
@@ -189,7 +189,7 @@ final class CopyReader {
         if (code != LOST || failover.isLacking()) {
             process.note("is refused by learner " + failover.choose(learners) + ": " + refusal.detail());
         }
-        failover.onEnded(new Disconnection(code, refusal.detail()), learners, next.toString(), process.nowNanos());
+        failover.onEnded(new LearnerException(code, refusal.detail()), learners, next.toString(), process.nowNanos());
         return machine.onRead(failover.isLacking());
     }
 }

@@ -1,11 +1,12 @@
 package io.synod.simulation.call;
 
+import io.synod.Entry;
 import io.synod.client.output.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.internal.read.ConsumerMachine;
 import io.synod.internal.read.ConsumerMachine.Step;
 import io.synod.internal.read.Failover;
-import io.synod.internal.read.learner.Disconnection;
+import io.synod.internal.read.learner.LearnerException;
 import io.synod.model.Selection;
 import io.synod.model.Write;
 import io.synod.protocol.LogId;
@@ -214,10 +215,10 @@ public final class StreamConsumer implements Application {
             int code = switch (failed.reason()) {
                 case GONE -> CLOSED_AS_GONE;
                 case OTHER_LOG -> HttpURLConnection.HTTP_CONFLICT;
-                default -> Disconnection.BROKEN;
+                default -> LearnerException.BROKEN;
             };
             try {
-                failover.onEnded(new Disconnection(code, failed.detail()), learners, String.valueOf(read),
+                failover.onEnded(new LearnerException(code, failed.detail()), learners, String.valueOf(read),
                         host.nowNanos());
                 pollNothingAfter(TimeUnit.MILLISECONDS.toNanos(failover.nextPauseMillis()));
             } catch (Failure.LogGone gone) {

@@ -8,7 +8,11 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.state.ObjectHistory;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.protocol.stream.PagePaths;
+import io.synod.protocol.read.ListRequest;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.LogPage;
+import io.synod.protocol.read.PageRequest;
+import io.synod.protocol.read.ReadRequest;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
@@ -17,9 +21,7 @@ import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,41 +44,57 @@ public abstract class CalledLearner implements LearnerCalls {
     }
 
     @Override
-    public byte[] page(Map<String, String> query) throws IOException {
-        if (query.containsKey(SEEN) && System.nanoTime() - formerUntilNanos >= 0) {
-            ServiceCalls.Answer answer = endpoint.call(pathOfPage(query), null, ANSWER_MAX);
+    public LogPage page(PageRequest request) throws IOException {
+        if (request.seen() != null && System.nanoTime() - formerUntilNanos >= 0) {
+            ServiceCalls.Answer answer = endpoint.call(targetOf(request, request.seen()), null, ANSWER_MAX);
             if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                return bodyOf(answer);
+                return whole(LogPage.read(bodyOf(answer)));
             }
             formerUntilNanos = System.nanoTime() + FORMER_NANOS;
         }
-        Map<String, String> linearizable = new LinkedHashMap<>(query);
-        linearizable.remove(SEEN);
-        linearizable.remove(SEEN_IN);
-        return get(PagePaths.LINEARIZABLE, linearizable);
+        return whole(LogPage.read(get(targetOf(request, null))));
     }
 
     /** Waits for the page that {@link #beginPage} has asked for. */
-    public byte[] page(Endpoint.Pending begun) throws IOException {
-        return bodyOf(begun.answer(ANSWER_MAX));
+    public LogPage page(Endpoint.Pending begun) throws IOException {
+        return whole(LogPage.read(bodyOf(begun.answer(ANSWER_MAX))));
     }
 
     /** Asks for a page as {@link Endpoint#begin} does. */
-    public Endpoint.@Nullable Pending beginPage(Map<String, String> query) {
-        return endpoint.begin(pathOfPage(query));
+    public Endpoint.@Nullable Pending beginPage(PageRequest request) {
+        return endpoint.begin(targetOf(request, request.seen()));
     }
 
-    private static String pathOfPage(Map<String, String> query) {
-        return (query.containsKey(SEEN) ? PagePaths.LOCAL : PagePaths.LINEARIZABLE) + "?" + encode(query);
+    private static String targetOf(PageRequest request, @Nullable LogEnd seen) {
+        return (seen == null ? PageRequest.LINEARIZABLE_PATH + "?"
+                : PageRequest.LOCAL_PATH + "?seen=" + seen.instance() + "&seenIn=" + seen.log() + "&")
+                + queryOf(request.read()) + (request.isNewestFirst() ? "&order=newest" : "")
+                + (request.limit() < PageRequest.LIMIT_MAX ? "&limit=" + request.limit() : "");
+    }
+
+    protected static String queryOf(ReadRequest read) {
+        return "from=" + encode(read.from().toString()) + pair("log", read.log())
+                + pair("stream", read.streams().isEmpty() ? null : String.join("\n", read.streams()))
+                + pair("client", read.session()) + pair("object", read.object())
+                + (read.epoch() == 0 ? "" : pair("consumer", read.consumer()) + pair("epoch", read.epoch()));
+    }
+
+    private static String pair(String name, @Nullable Object value) {
+        return value == null ? "" : "&" + name + "=" + encode(value.toString());
+    }
+
+    protected static <T> T whole(@Nullable T answer) throws IOException {
+        if (answer == null) {
+            throw new IOException("its answer is cut short");
+        }
+        return answer;
     }
 
     @Override
-    public StreamListing listStreams(Map<String, String> query) throws IOException {
-        StreamListing listing = StreamListing.read(get(StreamListing.PATH, query));
-        if (listing == null) {
-            throw new IOException("its answer is cut short");
-        }
-        return listing;
+    public StreamListing listStreams(ListRequest request) throws IOException {
+        // A learner drops one asterisk at the end of a prefix, which may end in one itself.
+        return whole(StreamListing.read(get(StreamListing.PATH + "?limit=" + request.limit()
+                + pair("prefix", request.prefix().utf8() + "*") + pair("after", request.after().utf8()))));
     }
 
     @Override
@@ -108,17 +126,20 @@ public abstract class CalledLearner implements LearnerCalls {
         return endpoint.call(path, json, wait);
     }
 
-    protected byte[] get(String path, Map<String, String> query) throws IOException {
-        return bodyOf(endpoint.call(path + "?" + encode(query), null, ANSWER_MAX));
+    protected byte[] get(String target) throws IOException {
+        return bodyOf(endpoint.call(target, null, ANSWER_MAX));
     }
 
-    protected byte[] bodyOf(ServiceCalls.Answer answer) throws NotOpenedException {
+    protected byte[] bodyOf(ServiceCalls.Answer answer) throws LearnerException {
         if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw new NotOpenedException(new Disconnection(answer.status(),
-                    endpoint + ": " + HttpStreamCalls.refusal(answer.status(), answer.body())),
-                    ProblemDetails.parse(answer.body()).type());
+            throw refusalOf(answer.status(), answer.body());
         }
         return answer.body();
+    }
+
+    protected LearnerException refusalOf(int status, byte[] body) {
+        return new LearnerException(status, endpoint + ": " + HttpStreamCalls.refusal(status, body),
+                ProblemDetails.parse(body).type());
     }
 
     @Override
@@ -126,27 +147,13 @@ public abstract class CalledLearner implements LearnerCalls {
         return new HttpStreamCalls(endpoint);
     }
 
-    protected static String encode(Map<String, String> query) {
-        StringJoiner text = new StringJoiner("&");
-        query.forEach((name, value) -> text.add(name + "=" + encode(value)));
-        return text.toString();
-    }
-
-    private static String encode(String text) {
+    protected static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
     @Override
     public byte[] state() throws IOException {
-        ServiceCalls.Answer answer = endpoint.call("/peer/state", null, STATE_MAX);
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw answers(answer.status());
-        }
-        return answer.body();
-    }
-
-    static IOException answers(int status) {
-        return new IOException("it answers " + status);
+        return bodyOf(endpoint.call("/peer/state", null, STATE_MAX));
     }
 
     @Override
@@ -166,11 +173,8 @@ public abstract class CalledLearner implements LearnerCalls {
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.body().length == 0) {
             return null;
         }
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw answers(answer.status());
-        }
         try {
-            return ObjectHistory.read(answer.body());
+            return ObjectHistory.read(bodyOf(answer));
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

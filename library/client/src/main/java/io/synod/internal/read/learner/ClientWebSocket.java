@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,7 +67,7 @@ public final class ClientWebSocket implements FrameSource {
     private final ReentrantLock sending = new ReentrantLock();
     private ByteBuffer outgoing = ByteBuffer.allocate(0);
     private final AtomicBoolean isCloseSent = new AtomicBoolean();
-    private volatile @Nullable Disconnection end;
+    private volatile @Nullable LearnerException end;
 
     /**
      * @param line the connection, whose handshake is complete
@@ -81,7 +82,7 @@ public final class ClientWebSocket implements FrameSource {
     }
 
     @Override
-    public @Nullable Object receive(long nanos) throws InterruptedException {
+    public @Nullable ByteBuffer receive(long nanos) throws LearnerException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -105,13 +106,13 @@ public final class ClientWebSocket implements FrameSource {
             if (e instanceof ProtocolException) {
                 sendClose(MALFORMED);
             }
-            end(new Disconnection(Disconnection.BROKEN, e.toString()));
+            end(LearnerException.broken(e.toString()));
             // An interrupt ends a read by closing the socket.
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
         }
-        return end;
+        throw Objects.requireNonNull(end);
     }
 
     /** Returns false if nothing has come in time. */
@@ -215,9 +216,9 @@ public final class ClientWebSocket implements FrameSource {
             // The answer does not repeat the code, since some codes must never be sent (RFC 6455, 7.4.1).
             sendClose(payload.length == 1 || hasCode && code < NORMAL ? MALFORMED : NORMAL);
             end(hasCode
-                    ? new Disconnection(code,
+                    ? new LearnerException(code,
                             new String(payload, Short.BYTES, payload.length - Short.BYTES, StandardCharsets.UTF_8))
-                    : new Disconnection(NO_STATUS, ""));
+                    : new LearnerException(NO_STATUS, ""));
         }
     }
 
@@ -284,7 +285,7 @@ public final class ClientWebSocket implements FrameSource {
 
     /** Breaks the connection off without a word, which ends the waits of all threads. */
     public void abort(String why) {
-        end(new Disconnection(Disconnection.BROKEN, why));
+        end(LearnerException.broken(why));
     }
 
     @Override
@@ -293,20 +294,20 @@ public final class ClientWebSocket implements FrameSource {
     }
 
     @Override
-    public boolean takeNewsOfLife() {
+    public boolean pollBytesReceived() {
         boolean had = hasNewLife;
         hasNewLife = false;
         return had;
     }
 
     @Override
-    public boolean takeNewsOfPart() {
+    public boolean pollPartReceived() {
         boolean had = hasNewPart;
         hasNewPart = false;
         return had;
     }
 
-    private void end(Disconnection why) {
+    private void end(LearnerException why) {
         if (end == null) {
             end = why;
         }
@@ -326,7 +327,7 @@ public final class ClientWebSocket implements FrameSource {
     public void close() {
         if (end == null) {
             // The reason comes first, since the learner's answer may reach a waiting reader at once.
-            end = new Disconnection(Disconnection.BROKEN, "closed");
+            end = LearnerException.broken("closed");
             sendClose(NORMAL);
         }
         abort(line);

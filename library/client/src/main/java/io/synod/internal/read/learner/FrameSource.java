@@ -7,18 +7,19 @@ import org.jspecify.annotations.Nullable;
 interface FrameSource {
 
     /**
-     * Waits for the next binary message, a {@link ByteBuffer}, or for the {@link Disconnection}; returns null if
-     * neither comes in time, or earlier if there is {@linkplain #takeNewsOfLife news}. The caller may use a message
-     * until the next call.
+     * Waits for the next binary message, which the caller may use until the next call. Returns null if none comes in
+     * time, or earlier if {@linkplain #pollBytesReceived other bytes have come}.
+     *
+     * @throws LearnerException once the WebSocket has ended
      */
     @Nullable
-    Object receive(long nanos) throws InterruptedException;
+    ByteBuffer receive(long nanos) throws LearnerException, InterruptedException;
 
     /** Returns whether any byte has arrived since the last call of this method. */
-    boolean takeNewsOfLife();
+    boolean pollBytesReceived();
 
     /** Returns whether a part of an unfinished message has arrived since the last call of this method. */
-    boolean takeNewsOfPart();
+    boolean pollPartReceived();
 
     /** Sends a ping. A ping that cannot be sent stays unanswered. */
     void ping();

@@ -5,6 +5,8 @@ import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.JsonObject;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.ReadRequest;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -36,8 +38,8 @@ public final class HttpLearner extends CalledLearner {
     }
 
     @Override
-    public Subscription subscribe(Map<String, String> query) throws IOException, InterruptedException {
-        return LearnerConnection.open(calls, address, encode(query), heardNanos);
+    public Subscription subscribe(ReadRequest request) throws IOException, InterruptedException {
+        return LearnerConnection.open(calls, address, "progress=true&" + queryOf(request.withoutObject()), heardNanos);
     }
 
     @Override
@@ -49,11 +51,7 @@ public final class HttpLearner extends CalledLearner {
 
     @Override
     public LogEnd end() throws IOException {
-        ServiceCalls.Answer answer = calls.call(address, "/api/values?from=latest&limit=1", null, ANSWER_MAX);
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw answers(answer.status());
-        }
-        JsonObject page = JsonObject.parse(answer.body());
+        JsonObject page = JsonObject.parse(get("/api/values?from=latest&limit=1"));
         return new LogEnd(page.logId("logId"), page.get("lastInstance", Long.class));
     }
 
@@ -69,7 +67,7 @@ public final class HttpLearner extends CalledLearner {
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> throw new Failure(
                     address + " gives no snapshots, because the token of the cluster "
                             + "file (synod.token-file) is missing or was refused");
-            default -> throw answers(answer.status());
+            default -> throw refusalOf(answer.status(), answer.body());
         };
     }
 

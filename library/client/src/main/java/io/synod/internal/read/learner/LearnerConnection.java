@@ -3,6 +3,7 @@ package io.synod.internal.read.learner;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,7 +54,7 @@ final class LearnerConnection implements LearnerCalls.Subscription {
      * Connects to a learner.
      *
      * @param query what to read, as {@code docs/applications.md} has it
-     * @throws LearnerCalls.NotOpenedException if there is no connection
+     * @throws LearnerException if there is no connection
      */
     static LearnerConnection open(ServiceCalls calls, PeerAddress learner, String query, AtomicLong learnerHeardNanos)
             throws IOException, InterruptedException {
@@ -62,12 +63,12 @@ final class LearnerConnection implements LearnerCalls.Subscription {
     }
 
     @Override
-    public @Nullable Object take(long nanos) throws InterruptedException {
+    public @Nullable ByteBuffer take(long nanos) throws LearnerException, InterruptedException {
         long begun = nanoClock.getAsLong();
         long left = nanos;
         do {
-            Object next = socket.receive(Math.min(left, nanosUntilPing()));
-            if (socket.takeNewsOfLife()) {
+            ByteBuffer next = socket.receive(Math.min(left, nanosUntilPing()));
+            if (socket.pollBytesReceived()) {
                 heard();
             }
             if (next != null) {
@@ -77,7 +78,7 @@ final class LearnerConnection implements LearnerCalls.Subscription {
                 pingedNanos = nanoClock.getAsLong();
                 if (!isVouchedFor(pingedNanos)) {
                     if (unansweredPings >= UNANSWERED_PINGS_MAX) {
-                        return new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
+                        throw LearnerException.broken("the learner has fallen silent");
                     }
                     unansweredPings++;
                     socket.ping();
@@ -105,8 +106,8 @@ final class LearnerConnection implements LearnerCalls.Subscription {
     }
 
     @Override
-    public boolean takeNewsOfPart() {
-        return socket.takeNewsOfPart();
+    public boolean pollPartReceived() {
+        return socket.pollPartReceived();
     }
 
     @Override

@@ -4,9 +4,13 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.Endpoint;
 import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
+import io.synod.protocol.read.ListRequest;
+import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.stream.StreamListing;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.submission.concurrent.Workers;
@@ -18,8 +22,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +141,53 @@ public final class Learners {
     /** Returns what makes the calls that any one learner can answer. */
     public HedgedCalls reads() {
         return reads;
+    }
+
+    /**
+     * Returns the first answer of some learners to a call that is harmless to repeat.
+     *
+     * @param explain says what a refusal means to the caller
+     * @throws Failure as {@link #failureAmong} gives it
+     */
+    public <R> HedgedCalls.Answered<LearnerCalls, R> ask(List<LearnerCalls> inOrder,
+            HedgedCalls.Call<LearnerCalls, R> call, BiFunction<LearnerCalls, LearnerException, Failure> explain)
+            throws InterruptedException {
+        List<HedgedCalls.Outcome<LearnerCalls, R>> outcomes = reads.first(inOrder, call);
+        if (outcomes.getLast() instanceof HedgedCalls.Answered<LearnerCalls, R> answered) {
+            return answered;
+        }
+        throw failureAmong(outcomes, explain);
+    }
+
+    /** Returns the failure that says most: a loss before a position that is gone, and any refusal before silence. */
+    public static <R> Failure failureAmong(List<HedgedCalls.Outcome<LearnerCalls, R>> outcomes,
+            BiFunction<LearnerCalls, LearnerException, Failure> explain) {
+        Failure refused = null;
+        Failure silent = null;
+        for (HedgedCalls.Outcome<LearnerCalls, R> outcome : outcomes) {
+            if (outcome instanceof HedgedCalls.Failed(LearnerCalls learner, LearnerException why)) {
+                Failure next = explain.apply(learner, why);
+                if (why.isLoss()) {
+                    return next;
+                }
+                refused = refused == null || next instanceof Failure.LogGone ? next : refused;
+            } else if (silent == null && outcome instanceof HedgedCalls.Failed(LearnerCalls learner, IOException why)) {
+                silent = new Failure("no learner answers (" + learner + ": " + why + ")", why);
+            }
+        }
+        return Objects.requireNonNull(refused == null ? silent : refused);
+    }
+
+    /**
+     * Returns a page of the list of streams.
+     *
+     * @throws Failure if no learner gives the page. Its cause is a {@link LearnerException} if a learner has refused
+     */
+    public StreamListing listStreams(ListRequest request) throws InterruptedException {
+        return ask(beginningWith(null), one -> one.listStreams(request),
+                (learner, why) -> new Failure(why.kind() != LearnerException.Kind.UNSUPPORTED ? why.reason()
+                        : learner + " runs a version that cannot list streams; upgrade the servers", why))
+                .answer();
     }
 
     public SnapshotWaiting snapshots() {

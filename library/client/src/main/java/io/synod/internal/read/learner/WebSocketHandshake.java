@@ -74,7 +74,7 @@ public final class WebSocketHandshake {
      *
      * @param target the path with its query
      * @param protocols the subprotocols, of which the learner must choose one
-     * @throws LearnerCalls.NotOpenedException if the learner refuses, cannot be reached, or is silent for 5 s
+     * @throws LearnerException if the learner refuses, cannot be reached, or is silent for 5 s
      * @throws IOException if the token cannot be read
      */
     static ClientWebSocket open(ServiceCalls calls, PeerAddress learner, String target, List<String> protocols)
@@ -87,10 +87,10 @@ public final class WebSocketHandshake {
      * Connects to a learner.
      *
      * @param security says whether and how TLS is used
-     * @throws LearnerCalls.NotOpenedException if the learner refuses, cannot be reached, or is silent
+     * @throws LearnerException if the learner refuses, cannot be reached, or is silent
      */
     public static ClientWebSocket open(Dialer dialer, ServiceCalls security, PeerAddress learner, Request request)
-            throws LearnerCalls.NotOpenedException, InterruptedException {
+            throws LearnerException, InterruptedException {
         Socket line = null;
         try {
             line = dialer.connect(learner, security.scheme(), request.silentMillisMax);
@@ -100,14 +100,14 @@ public final class WebSocketHandshake {
             ClientWebSocket opened = new ClientWebSocket(line, socket);
             line = null;
             return opened;
-        } catch (LearnerCalls.NotOpenedException e) {
+        } catch (LearnerException e) {
             throw e;
         } catch (IOException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw new LearnerCalls.NotOpenedException(new Disconnection(Disconnection.BROKEN,
-                    learner + (e instanceof SocketTimeoutException ? " does not answer" : " cannot be reached: " + e)));
+            throw LearnerException.broken(
+                    learner + (e instanceof SocketTimeoutException ? " does not answer" : " cannot be reached: " + e));
         } finally {
             if (line != null) {
                 ClientWebSocket.abort(line);
@@ -161,8 +161,8 @@ public final class WebSocketHandshake {
                 + (authorization == null ? "" : "Authorization: " + authorization + "\r\n"));
         if (head.status != SWITCHING_PROTOCOLS) {
             String body = body(socket.getInputStream(), head);
-            throw new LearnerCalls.NotOpenedException(new Disconnection(head.status,
-                    learner + " answers " + head.status + (body.isBlank() ? "" : ": " + body)),
+            throw new LearnerException(head.status,
+                    learner + " answers " + head.status + (body.isBlank() ? "" : ": " + body),
                     ProblemDetails.parse(body.getBytes(StandardCharsets.UTF_8)).type());
         }
         if (!acceptOf(key).equals(head.headers.get("sec-websocket-accept"))

@@ -77,8 +77,13 @@ class ClientWebSocketTests {
 
     private static Object next(ClientWebSocket socket) throws InterruptedException {
         while (true) {
-            Object next = socket.receive(LONG_NANOS);
-            var _ = socket.takeNewsOfLife();
+            ByteBuffer next;
+            try {
+                next = socket.receive(LONG_NANOS);
+            } catch (LearnerException e) {
+                return "code=" + e.code() + " " + e.reason();
+            }
+            var _ = socket.pollBytesReceived();
             if (next != null) {
                 return next;
             }
@@ -136,12 +141,12 @@ class ClientWebSocketTests {
     void aMessageThatArrivesSlowlyShowsLifeAndOutlastsAWait() throws Exception {
         ClientWebSocket socket = open(ClientWebSocketTests::upgrade);
         send("820201");
-        while (!socket.takeNewsOfPart()) {
+        while (!socket.pollPartReceived()) {
             assertThat(socket.receive(0)).isNull();
         }
-        assertThat(socket.takeNewsOfLife()).isTrue();
+        assertThat(socket.pollBytesReceived()).isTrue();
         assertThat(socket.receive(1_000_000)).isNull();
-        assertThat(socket.takeNewsOfLife()).isFalse();
+        assertThat(socket.pollBytesReceived()).isFalse();
         send("02");
         assertThat(next(socket)).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2}));
     }
@@ -150,7 +155,7 @@ class ClientWebSocketTests {
     void aPingIsAnsweredAndACloseIsReported() throws Exception {
         ClientWebSocket socket = open(ClientWebSocketTests::upgrade);
         send("890107" + "8804113a6e6f");
-        assertThat(next(socket)).isEqualTo(new Disconnection(4_410, "no"));
+        assertThat(next(socket)).isEqualTo("code=4410 no");
         byte[] pong = server.getInputStream().readNBytes(7);
         assertThat(pong).startsWith(0x8A, 0x81);
         assertThat(pong[2] ^ pong[6]).isEqualTo(7);
@@ -210,7 +215,7 @@ class ClientWebSocketTests {
         ClientWebSocket closed = open(ClientWebSocketTests::upgrade);
         FutureTask<Object> ended = start(() -> next(closed));
         closed.close();
-        assertThat(ended.get(5, TimeUnit.SECONDS)).isEqualTo(new Disconnection(Disconnection.BROKEN, "closed"));
+        assertThat(ended.get(5, TimeUnit.SECONDS)).isEqualTo("code=1006 closed");
     }
 
     @Test

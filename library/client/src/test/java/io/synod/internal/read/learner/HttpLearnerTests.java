@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.synod.answer.ProblemType;
 import io.synod.cluster.http.JsonObject;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
+import io.synod.protocol.read.LogEnd;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -81,15 +83,15 @@ class HttpLearnerTests {
 
         assertThatThrownBy(() -> learner.erase(stream, LOG, new LogPosition(3, 0)))
                 .hasMessageEndingWith("\"k\u00f6ln\" stays")
-                .isInstanceOfSatisfying(LearnerCalls.NotOpenedException.class,
-                        refusal -> assertThat(refusal.problemType()).isEqualTo("urn:synod:problem:no-store"));
+                .isInstanceOfSatisfying(LearnerException.class,
+                        refusal -> assertThat(refusal.is(ProblemType.NO_STORE)).isTrue());
         assertThat(JsonObject.parse(request.join()).get("stream", String.class)).isEqualTo(stream);
     }
 
     @Test
     void aRefusalByAProxyHasOnlyItsStatus() {
         HttpLearner learner = answering(502, "<html>Bad Gateway</html>");
-        assertThatThrownBy(() -> learner.erasure(3)).isInstanceOf(LearnerCalls.NotOpenedException.class)
+        assertThatThrownBy(() -> learner.erasure(3)).isInstanceOf(LearnerException.class)
                 .hasMessageEndingWith("it answers 502");
     }
 }

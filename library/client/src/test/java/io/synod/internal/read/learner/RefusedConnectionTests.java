@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.protocol.LogId;
+import io.synod.protocol.read.ReadRequest;
+import io.synod.protocol.read.ReadStart;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RefusedConnectionTests {
@@ -26,8 +29,9 @@ class RefusedConnectionTests {
         ServiceCalls calls = ServiceCalls.plain();
         try {
             PeerAddress address = new PeerAddress("127.0.0.1", learner.getAddress().getPort());
-            assertThatThrownBy(() -> new HttpLearner(calls, address).subscribe(Map.of("from", "1")))
-                    .isInstanceOf(LearnerCalls.NotOpenedException.class)
+            assertThatThrownBy(() -> new HttpLearner(calls, address)
+                    .subscribe(ReadRequest.of(ReadStart.Edge.EARLIEST, LogId.UNKNOWN, List.of())))
+                    .isInstanceOf(LearnerException.class)
                     .hasMessageContainingAll("answers 429", "too many read here");
         } finally {
             calls.closeClient();

@@ -1,6 +1,7 @@
 package io.synod.internal.read.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -14,8 +15,7 @@ import org.junit.jupiter.api.Test;
 class SilentLearnerTests {
 
     private static final long STEP_MILLIS = 100;
-    private static final Disconnection SILENT =
-            new Disconnection(Disconnection.BROKEN, "the learner has fallen silent");
+    private static final String SILENT = "the learner has fallen silent";
 
     private long skippedNanos;
     private int pings;
@@ -26,7 +26,7 @@ class SilentLearnerTests {
     private boolean hasNews;
     private final LearnerConnection connection = new LearnerConnection(new FrameSource() {
         @Override
-        public @Nullable Object receive(long nanos) throws InterruptedException {
+        public @Nullable ByteBuffer receive(long nanos) throws LearnerException, InterruptedException {
             if (arrived.isEmpty()) {
                 TimeUnit.NANOSECONDS.sleep(nanos);
             }
@@ -35,14 +35,14 @@ class SilentLearnerTests {
         }
 
         @Override
-        public boolean takeNewsOfLife() {
+        public boolean pollBytesReceived() {
             boolean had = hasNews;
             hasNews = false;
             return had;
         }
 
         @Override
-        public boolean takeNewsOfPart() {
+        public boolean pollPartReceived() {
             return false;
         }
 
@@ -61,7 +61,7 @@ class SilentLearnerTests {
     }
 
     /** Returns the first thing that the reader gets within this time, or null. */
-    private @Nullable Object readFor(long millis) throws InterruptedException {
+    private @Nullable Object readFor(long millis) throws Exception {
         Object next = null;
         for (long passed = 0; next == null && passed < millis; passed += STEP_MILLIS) {
             skip(STEP_MILLIS);
@@ -74,26 +74,26 @@ class SilentLearnerTests {
     }
 
     @Test
-    void aLearnerThatHasVanishedIsGivenUpWithinTenSeconds() throws InterruptedException {
+    void aLearnerThatHasVanishedIsGivenUpWithinTenSeconds() throws Exception {
         answers = true;
         assertThat(readFor(5_000)).isNull();
         answers = false;
-        assertThat(readFor(10_000)).isEqualTo(SILENT);
+        assertThatThrownBy(() -> readFor(10_000)).hasMessage(SILENT);
     }
 
     @Test
-    void aReaderNoticesTheSilenceInTheMiddleOfALongWait() throws InterruptedException {
+    void aReaderNoticesTheSilenceInTheMiddleOfALongWait() throws Exception {
         for (int i = 0; i < 100 && pings < 3; i++) {
             assertThat(readFor(STEP_MILLIS)).isNull();
         }
         skip(1_900);
         long begun = System.nanoTime();
-        assertThat(connection.take(TimeUnit.SECONDS.toNanos(10))).isEqualTo(SILENT);
+        assertThatThrownBy(() -> connection.take(TimeUnit.SECONDS.toNanos(10))).hasMessage(SILENT);
         assertThat(System.nanoTime() - begun).isLessThan(TimeUnit.SECONDS.toNanos(10));
     }
 
     @Test
-    void aConnectionPingsRarelyWhileAnotherHearsTheLearner() throws InterruptedException {
+    void aConnectionPingsRarelyWhileAnotherHearsTheLearner() throws Exception {
         answers = true;
         neighbourHears = true;
         assertThat(readFor(65_000)).isNull();
@@ -101,23 +101,23 @@ class SilentLearnerTests {
 
         answers = false;
         neighbourHears = false;
-        assertThat(readFor(10_000)).as("after the host has vanished").isEqualTo(SILENT);
+        assertThatThrownBy(() -> readFor(10_000)).as("after the host has vanished").hasMessage(SILENT);
     }
 
     @Test
-    void aConnectionThatAloneIsBrokenIsGivenUpToo() throws InterruptedException {
+    void aConnectionThatAloneIsBrokenIsGivenUpToo() throws Exception {
         neighbourHears = true;
-        assertThat(readFor(18_000)).isEqualTo(SILENT);
+        assertThatThrownBy(() -> readFor(18_000)).hasMessage(SILENT);
     }
 
     @Test
-    void anIdleLearnerThatAnswersIsKept() throws InterruptedException {
+    void anIdleLearnerThatAnswersIsKept() throws Exception {
         answers = true;
         assertThat(readFor(120_000)).isNull();
     }
 
     @Test
-    void aLearnerThatIsBusyForFiveSecondsAgainAndAgainIsKept() throws InterruptedException {
+    void aLearnerThatIsBusyForFiveSecondsAgainAndAgainIsKept() throws Exception {
         for (int i = 0; i < 20; i++) {
             assertThat(readFor(5_000)).isNull();
             hasNews = true;
@@ -125,7 +125,7 @@ class SilentLearnerTests {
     }
 
     @Test
-    void theTimeThatTheApplicationSpendsOnAFrameDoesNotCountAsSilence() throws InterruptedException {
+    void theTimeThatTheApplicationSpendsOnAFrameDoesNotCountAsSilence() throws Exception {
         arrived.add(ByteBuffer.allocate(1));
         arrived.add(ByteBuffer.allocate(1));
         for (int i = 0; i < 2; i++) {
@@ -137,7 +137,7 @@ class SilentLearnerTests {
     }
 
     @Test
-    void aPauseOfTheReadersProcessAfterAPingDoesNotEndTheConnection() throws InterruptedException {
+    void aPauseOfTheReadersProcessAfterAPingDoesNotEndTheConnection() throws Exception {
         assertThat(readFor(2_000)).isNull();
         skip(60_000);
         assertThat(connection.take(0)).isNull();

@@ -7,11 +7,11 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryBatch;
+import io.synod.node.reading.LogCursor;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
-import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import java.io.IOException;
@@ -47,8 +47,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private final CountDownLatch answered = new CountDownLatch(1);
     private final CountDownLatch gone = new CountDownLatch(1);
 
-    private LogPosition position;
-    private boolean hasBegun;
+    private final LogCursor cursor;
     private long pingDueNanos;
     private volatile long pongNanos = System.nanoTime();
     private volatile long instance;
@@ -73,8 +72,8 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         this.subscription = subscription;
         this.follower = follower;
         this.silenceNanosMax = silenceNanosMax;
-        this.position = subscription.start().position();
-        this.instance = position.instance();
+        this.cursor = subscription.cursor();
+        this.instance = cursor.position().instance();
         this.pingDueNanos = pongNanos + follower.spread(PING_NANOS);
     }
 
@@ -101,7 +100,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
 
     /** Has the subscriber of an object tell its progress at once, since a query waits for that. */
     public void prompt() {
-        if (subscription.object() != null) {
+        if (cursor.request().object() != null) {
             follower.prompt();
         }
     }
@@ -174,12 +173,12 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             if (!socket.isOpen()) {
                 return SubscriptionEnd.Kind.DISCONNECTED.end();
             }
-            if (delivered.isOther(subscription.logId(), subscription.start().position())) {
+            if (cursor.isOfOtherLog()) {
                 return SubscriptionEnd.Kind.OTHER_LOG.end("this learner delivers log " + delivered.logId());
             }
             // Nothing wakes a subscriber when the log gets its name, so until then it looks again soon.
             boolean looksSoon =
-                    delivered.hasFormerName() || subscription.logId() != null && !delivered.logId().isKnown();
+                    delivered.hasFormerName() || cursor.request().log() != null && !delivered.logId().isKnown();
             boolean isCurrent = false;
             if (mayRead) {
                 SubscriptionEnd end = read(hold.readBytes());
@@ -203,13 +202,12 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
-            LogPosition next = follower.await(position, looksSoon ? UNNAMED_NANOS : pingDueNanos - System.nanoTime());
+            boolean hasMore = cursor.await(follower, looksSoon ? UNNAMED_NANOS : pingDueNanos - System.nanoTime());
             String paused = delivered.paused();
-            if (next == null && paused != null && !follower.isReleased()) {
+            if (!hasMore && paused != null && !follower.isReleased()) {
                 return SubscriptionEnd.Kind.PAUSED.end(paused);
             }
-            position = next == null ? follower.passed(position) : next;
-            instance = position.instance();
+            instance = cursor.position().instance();
         }
         return stopped.end();
     }
@@ -221,17 +219,14 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             // Tiny values take several reads to fill a frame.
             do {
                 before = sent;
-                position = hasBegun
-                        ? delivered.read(position, VALUES_A_READ, bytesMax, subscription.start().selection(), this)
-                        : subscription.start().read(delivered, VALUES_A_READ, bytesMax, this);
-                hasBegun = true;
+                cursor.read(VALUES_A_READ, bytesMax, this);
             } while (sent - before >= VALUES_A_READ
                     && frames.heldBytes() < Math.min(bytesMax, BinaryBatch.FRAME_BYTES));
-            subscription.fence().admit(Math.min(position.instance(), delivered.last()));
+            cursor.fence().admit(Math.min(cursor.position().instance(), delivered.last()));
             return null;
         } catch (PositionGoneException e) {
             // A consumer ends if it is told that its position is gone, while the whole copy may only be restarting.
-            return e.isElsewhere() && subscription.fence().isOfConsumer()
+            return e.isElsewhere() && cursor.fence().isOfConsumer()
                     ? SubscriptionEnd.Kind.DAMAGED.end("this learner holds the log only from instance "
                             + e.firstInstance() + "; ask another learner")
                     : SubscriptionEnd.gone(e);
@@ -244,9 +239,9 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
 
     /** Adds the progress to the frames if that is due, and returns whether the read has reached the log's end. */
     private boolean addProgress() {
-        long next = position.instance();
+        long next = cursor.position().instance();
         if (next <= delivered.last()) {
-            if (subscription.object() != null && position.index() == 0) {
+            if (cursor.request().object() != null && cursor.position().index() == 0) {
                 // A busy log may never let the search reach its end, and the object's calls wait meanwhile.
                 frames.progress(next);
             }
@@ -266,12 +261,11 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         Frames.Unsent unsent = frames.send();
         hold.release();
         if (unsent != null) {
-            position = Objects.requireNonNullElse(unsent.from(), position);
-            hasBegun = true;
+            cursor.moveTo(Objects.requireNonNullElse(unsent.from(), cursor.position()));
             sent -= unsent.values();
             told = 0;
         }
-        instance = position.instance();
+        instance = cursor.position().instance();
         values = sent;
         return unsent == null;
     }
@@ -293,20 +287,14 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
 
     @Override
     public void accept(long valueInstance, int index, SessionId session, long number, Bytes value) {
-        if (subscription.client() == null || subscription.client().equals(session)) {
-            subscription.fence().admit(valueInstance);
-            frames.accept(valueInstance, index, session, number, value);
-            sent++;
-        }
+        frames.accept(valueInstance, index, session, number, value);
+        sent++;
     }
 
     @Override
     public void acceptLabeled(long valueInstance, int index, SessionId session, long number, LabeledValue value) {
-        if (subscription.client() == null || subscription.client().equals(session)) {
-            subscription.fence().admit(valueInstance);
-            frames.acceptLabeled(valueInstance, index, session, number, value);
-            sent++;
-        }
+        frames.acceptLabeled(valueInstance, index, session, number, value);
+        sent++;
     }
 
     @Override

@@ -8,9 +8,10 @@ import io.synod.cluster.property.PropertyValues;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.LogCursor;
 import io.synod.node.reading.ReadParameters;
-import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
+import io.synod.protocol.read.ReadRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -82,13 +83,17 @@ public final class Subscribers implements AutoCloseable {
     }
 
     /**
-     * Reads what a client asks for, before its connection becomes a WebSocket.
+     * Admits a subscriber, before its connection becomes a WebSocket.
      *
-     * @throws ProblemException if the query is wrong or names another log, or if there is no place
+     * @throws ProblemException if its epoch has ended or it names another log, or if there is no place
      */
-    public Subscription admit(Map<String, String[]> query) {
-        Subscription subscription = Subscription.of(query, log);
-        ReadProblems.requireSameLog(log, subscription.logId(), subscription.start().position());
+    public Subscription admit(ReadRequest request, boolean progress) {
+        return admit(new Subscription(new LogCursor(log, request, false), progress));
+    }
+
+    private Subscription admit(Subscription subscription) {
+        subscription.cursor().fence().admitDelivered();
+        subscription.cursor().requireSameLog();
         if (count() >= max) {
             throw ProblemException.unavailable(ProblemType.OVERLOADED,
                     "there are " + max + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
@@ -96,10 +101,10 @@ public final class Subscribers implements AutoCloseable {
         return subscription;
     }
 
-    /** As {@link #admit(Map)}, and sets the headers of the handshake's answer. */
+    /** Admits the subscriber that a query describes, and sets the headers of the handshake's answer. */
     public Subscription admit(Map<String, String[]> query, BiConsumer<String, String> headers) {
-        Subscription subscription = admit(query);
-        if (!subscription.start().isComplete()) {
+        Subscription subscription = admit(Subscription.of(query, log));
+        if (!subscription.cursor().isComplete()) {
             headers.accept(ReadParameters.COMPLETE_HEADER, "false");
         }
         return subscription;
@@ -120,7 +125,8 @@ public final class Subscribers implements AutoCloseable {
             socket.close(end.kind().code(), end.reason());
             return;
         }
-        LogWatch.Follower follower = watch.follow(subscription.interest());
+        LogWatch.Follower follower = 
+                watch.follow(subscription.cursor().interest(subscription.progress(), Long.MAX_VALUE));
         Subscriber subscriber = new Subscriber(socket, frames, log, subscription, follower, silenceNanosMax);
         ready.accept(subscriber);
         start(subscriber);

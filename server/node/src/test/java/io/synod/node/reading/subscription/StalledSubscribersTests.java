@@ -47,7 +47,8 @@ class StalledSubscribersTests {
     }
 
     private <C extends Client> C subscribe(C client, boolean isBinary) throws IOException {
-        subscribers.subscribe(subscribers.admit(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"})),
+        subscribers.subscribe(subscribers.admit(
+                Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), (_, _) -> {}),
                 client,
                 isBinary ? new Frames.Binary(client, log, Frames.BINARY_PROTOCOL) : new Frames.Json(client, log),
                 Long.MAX_VALUE, _ -> {});

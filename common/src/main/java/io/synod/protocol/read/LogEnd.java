@@ -1,4 +1,4 @@
-package io.synod.internal.read.learner;
+package io.synod.protocol.read;
 
 import io.synod.protocol.LogId;
 
