@@ -76,7 +76,7 @@ public final class Multiplexer {
 
     /** Sends one binary message of the WebSocket. The buffer is used again after the call. */
     @FunctionalInterface
-    public interface Line {
+    public interface Sink {
         void send(ByteBuffer message) throws IOException;
     }
 
@@ -94,7 +94,7 @@ public final class Multiplexer {
     private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
     private volatile @Nullable Thread writer;
     /** Is set once the first heartbeat is sent. */
-    private volatile @Nullable Line line;
+    private volatile @Nullable Sink sink;
     /** Whoever holds this lock takes frames from the queue, and uses the next field. */
     private final ReentrantLock sending = new ReentrantLock();
     private final ByteBuffer outgoing = ByteBuffer.allocate(MESSAGE_BYTES_MAX);
@@ -191,7 +191,7 @@ public final class Multiplexer {
     }
 
     /** Sends frames and heartbeats until the connection has ended, and then the frames that were queued before. */
-    public void write(Line to) throws IOException, InterruptedException {
+    public void write(Sink to) throws IOException, InterruptedException {
         writer = Thread.currentThread();
         long beatNanos = System.nanoTime();
         while (isOpen() || !frames.isEmpty() || sending.isLocked()) {
@@ -202,7 +202,7 @@ public final class Multiplexer {
                     put(new Frame(HEARTBEAT, 0, own.heartbeat()), outgoing);
                 }
                 sendMessage(to);
-                line = to;
+                sink = to;
             } finally {
                 sending.unlock();
             }
@@ -217,7 +217,7 @@ public final class Multiplexer {
      * the writer. The call waits while the other end does not read. A failure ends the connection.
      */
     public void sendQueued() {
-        Line open = line;
+        Sink open = sink;
         if (open != null && isOpen()) {
             if (frames.isEmpty() || !sending.tryLock()) {
                 // Whoever is sending looks at the queue afterwards.
@@ -236,7 +236,7 @@ public final class Multiplexer {
         }
     }
 
-    private void sendMessage(Line to) throws IOException {
+    private void sendMessage(Sink to) throws IOException {
         for (Frame next = frames.peek(); next != null
                 && HEADER_BYTES + next.payload.remaining() <= outgoing.remaining(); next = frames.peek()) {
             queuedBytes.addAndGet(-(long) next.payload.remaining() - FRAME_OVERHEAD_BYTES);

@@ -6,7 +6,7 @@ import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.role.Deterministic;
-import io.synod.submission.concurrent.Hedging;
+import io.synod.submission.concurrent.HostPolicy;
 import io.synod.submission.outcome.AppendOutcome.Obstacle;
 import io.synod.submission.outcome.LearnerAnswer;
 import io.synod.submission.outcome.LearnerAnswer.Conclusive;
@@ -47,7 +47,7 @@ final class LearnerQuestions {
     private final TreeMap<Long, Question> unanswered = new TreeMap<>();
     /** The lookups of which a learner has confirmed streams, by the number of their reminder. */
     private final TreeMap<Long, LevelLookup> confirming = new TreeMap<>();
-    private final Hedging hedging = new Hedging();
+    private final HostPolicy policy = new HostPolicy();
     private long lastNumber;
 
     LearnerQuestions(Supplier<? extends List<? extends StreamCalls>> learners, RandomGenerator random,
@@ -86,14 +86,14 @@ final class LearnerQuestions {
         List<StreamCalls> all = new ArrayList<>(learners.get());
         Collections.rotate(all, random.nextInt(Math.max(1, all.size())));
         all.sort(Comparator.comparing(learner -> !(learner instanceof StreamCalls.InThisProcess)));
-        return hedging.inOrder(all);
+        return policy.inOrder(all);
     }
 
     void onAnswer(long number, LearnerAnswer answer) {
         Question question = unanswered.get(number);
         if (question != null) {
             if (question.isLate) {
-                hedging.onLateEnded(question.learner);
+                policy.onLateEnded(question.learner);
             }
             question.lookup.take(question, answer);
             // The question is removed last, so that failAll still ends its lookup if the code above throws.
@@ -108,7 +108,7 @@ final class LearnerQuestions {
             confirmed.conclude();
         } else if (question != null && !question.lookup.hasEnded) {
             unanswered.put(number, new Question(question.lookup, question.learner, question.askedNanos, true));
-            hedging.onLate(question.learner);
+            policy.onLate(question.learner);
             question.lookup.askMore();
         }
     }
@@ -182,7 +182,7 @@ final class LearnerQuestions {
                 long number = open(learner);
                 effects.accept(question.apply(number, learner));
                 if (!unasked.isEmpty()) {
-                    effects.accept(new SubmissionEffect.Remind(number, hedging.waitNanos()));
+                    effects.accept(new SubmissionEffect.Remind(number, policy.waitNanos()));
                 }
             }
         }
@@ -290,7 +290,7 @@ final class LearnerQuestions {
             } else if (findings.conditions().stream().anyMatch(rules::isGone)) {
                 lacking = found;
             } else {
-                hedging.onAnswered(nowNanos.getAsLong() - question.askedNanos);
+                policy.onAnswered(nowNanos.getAsLong() - question.askedNanos);
                 end(found);
             }
         }

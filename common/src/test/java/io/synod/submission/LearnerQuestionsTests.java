@@ -12,7 +12,7 @@ import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.submission.SubmissionEffect.Ask;
 import io.synod.submission.SubmissionEffect.Remind;
-import io.synod.submission.concurrent.Hedging;
+import io.synod.submission.concurrent.HostPolicy;
 import io.synod.submission.outcome.LearnerAnswer;
 import java.io.EOFException;
 import java.io.IOException;
@@ -117,7 +117,7 @@ class LearnerQuestionsTests {
     void aLearnerThatHangsIsOvertakenAndThenAskedLastUntilItsQuestionEnds() {
         List<SubmissionEffect> hung = check();
         List<SubmissionEffect> second = remind(hung.getLast());
-        assertThat(nowNanos).isEqualTo(Hedging.WAIT_NANOS_MIN);
+        assertThat(nowNanos).isEqualTo(HostPolicy.WAIT_NANOS_MIN);
         assertThat(askedBy(second)).isSameAs(distant);
         assertThat(answer(second.getFirst())).isEmpty();
         assertThat(askedBy(check())).isSameAs(distant);
@@ -132,7 +132,7 @@ class LearnerQuestionsTests {
         questions.onAnswer(((Ask) remind(slow.getLast()).getFirst()).number(), new LearnerAnswer.Silent("down"));
         assertThat(answer(slow.getFirst())).isEmpty();
         assertThat(results).singleElement().isInstanceOf(LearnerAnswer.Found.class);
-        assertThat(((Remind) check().getLast()).afterNanos()).isEqualTo(2 * Hedging.WAIT_NANOS_MIN);
+        assertThat(((Remind) check().getLast()).afterNanos()).isEqualTo(2 * HostPolicy.WAIT_NANOS_MIN);
     }
 
     @Test

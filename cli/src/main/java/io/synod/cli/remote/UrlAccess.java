@@ -49,7 +49,7 @@ final class UrlAccess implements ClusterAccess {
         RemoteConnection connection = new RemoteConnection(url, tokenFile == null ? null : () -> tokenIn(tokenFile),
                 deadline, WebSocketHandshake.Dialer.TCP);
         try {
-            connection.awaitFirstLine();
+            connection.awaitFirstSocket();
             return new UrlAccess(connection);
         } catch (Failure.Denied e) {
             connection.close();

@@ -41,7 +41,7 @@ public final class HedgedCalls {
     private final Scheduler scheduler;
     private final Executor threads;
     /** The monitor of this field guards it. */
-    private final Hedging hedging = new Hedging();
+    private final HostPolicy policy = new HostPolicy();
 
     /** Makes the calls on threads that are used again, as frequent calls need. */
     public HedgedCalls() {
@@ -70,9 +70,9 @@ public final class HedgedCalls {
         }
         List<N> inOrder;
         long waitNanos;
-        synchronized (hedging) {
-            inOrder = hedging.inOrder(nodes);
-            waitNanos = hedging.waitNanos();
+        synchronized (policy) {
+            inOrder = policy.inOrder(nodes);
+            waitNanos = policy.waitNanos();
         }
         Race<N, R> race = new Race<>(call, unused, 1);
         try {
@@ -91,8 +91,8 @@ public final class HedgedCalls {
 
     /** Returns whether a node still owes the answer to a call that was not waited for. */
     public boolean isLate(Object node) {
-        synchronized (hedging) {
-            return hedging.isLate(node);
+        synchronized (policy) {
+            return policy.isLate(node);
         }
     }
 
@@ -117,8 +117,8 @@ public final class HedgedCalls {
         boolean waitsForAll = graceNanos == Long.MAX_VALUE;
         List<N> prompt = new ArrayList<>();
         List<N> late = new ArrayList<>();
-        synchronized (hedging) {
-            nodes.forEach(node -> (!waitsForAll && hedging.isLate(node) ? late : prompt).add(node));
+        synchronized (policy) {
+            nodes.forEach(node -> (!waitsForAll && policy.isLate(node) ? late : prompt).add(node));
         }
         Race<N, R> race = new Race<>(call, unused -> {}, nodes.size());
         long begunNanos = scheduler.nanoTime();
@@ -192,8 +192,8 @@ public final class HedgedCalls {
             }
             ended.add(outcome);
             if (outcome instanceof Answered<N, R> && answers++ == 0) {
-                synchronized (hedging) {
-                    hedging.onAnswered(tookNanos);
+                synchronized (policy) {
+                    policy.onAnswered(tookNanos);
                 }
             }
             return true;
@@ -207,8 +207,8 @@ public final class HedgedCalls {
         private void close(N node) {
             open.remove(node);
             if (late.remove(node)) {
-                synchronized (hedging) {
-                    hedging.onLateEnded(node);
+                synchronized (policy) {
+                    policy.onLateEnded(node);
                 }
             }
             news.complete(true);
@@ -261,8 +261,8 @@ public final class HedgedCalls {
             for (N node : open) {
                 if (!late.contains(node)) {
                     late.add(node);
-                    synchronized (hedging) {
-                        hedging.onLate(node);
+                    synchronized (policy) {
+                        policy.onLate(node);
                     }
                 }
             }

@@ -12,7 +12,7 @@ import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.read.local.LocalLog;
 import io.synod.internal.remote.ConnectedLearner;
-import io.synod.internal.remote.LineEndpoint;
+import io.synod.internal.remote.PooledEndpoint;
 import io.synod.internal.remote.RemoteConnection;
 import io.synod.internal.remote.RemoteLogAccess;
 import io.synod.internal.remote.RemoteSubmitter;
@@ -95,7 +95,7 @@ public record Attachment(Clients clients, Learners learners, Path scratch, Runna
         ServiceCalls calls = cluster.calls(null);
         KeyCheck keys = new KeyCheck(cluster, calls,
                 text -> System.getLogger(KeyCheck.class.getName()).log(System.Logger.Level.WARNING, text));
-        LineEndpoint.Pool lines = new LineEndpoint.Pool(calls);
+        PooledEndpoint.Pool lines = new PooledEndpoint.Pool(calls);
         return ofNodes(() -> {
             Duration deadline = cluster.time("paxos.client.deadline");
             ClientSettings settings = cluster.clientSettings();

@@ -12,6 +12,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.read.LogEnd;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.concurrent.HedgedCalls;
+import io.synod.submission.concurrent.HostPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +30,7 @@ public final class ErasureClient {
     private static final int INDEX_MAX = 999_999_999;
 
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+    
 
     private final Learners learners;
 
@@ -134,7 +134,8 @@ public final class ErasureClient {
             throws InterruptedException {
         long deadline = System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(timeout), 0, Long.MAX_VALUE / 2);
         ErasureState state = known;
-        for (long pause = PAUSE_NANOS_MIN; !state.isComplete(); pause = Math.min(2 * pause, PAUSE_NANOS_MAX)) {
+        for (HostPolicy policy = new HostPolicy(); !state.isComplete();) {
+            long pause = policy.nextPauseNanos();
             long left = deadline - System.nanoTime();
             TimeUnit.NANOSECONDS.sleep(Math.min(pause, left));
             boolean isLast = left <= pause;

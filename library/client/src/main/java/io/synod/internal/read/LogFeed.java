@@ -91,7 +91,7 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private final Learners learners;
-    private final Failover<LearnerCalls> failover;
+    private final ReaderHealth<LearnerCalls> health;
     private final String start;
     private @Nullable SessionId onlySession;
     private @Nullable String object;
@@ -119,7 +119,7 @@ public final class LogFeed implements AutoCloseable {
         this.learners = learners;
         this.log = log;
         this.start = from;
-        this.failover = new Failover<>(learners.any());
+        this.health = new ReaderHealth<>(learners.any());
     }
 
     /**
@@ -159,9 +159,9 @@ public final class LogFeed implements AutoCloseable {
         return feed;
     }
 
-    /** {@linkplain Failover#prefer Prefers} a learner of the client's log. Call it before the first read. */
+    /** {@linkplain ReaderHealth#prefer Prefers} a learner of the client's log. Call it before the first read. */
     public void prefer(LogId clientLog) {
-        failover.prefer(clientLog, log);
+        health.prefer(clientLog, log);
     }
 
     /** Returns where the feed reads on; null until a learner has sent something. */
@@ -181,7 +181,7 @@ public final class LogFeed implements AutoCloseable {
 
     /** Returns whether a learner lacks what follows, and no other learner has given it yet. */
     public boolean isLacking() {
-        return failover.isLacking();
+        return health.isLacking();
     }
 
     /**
@@ -211,17 +211,17 @@ public final class LogFeed implements AutoCloseable {
         }
         if (open.pollPartReceived()) {
             newsNanos = System.nanoTime();
-            failover.onPart();
+            health.onPart();
         }
         if (frame != null) {
             if (hasValues(frame.get(frame.position()))) {
-                if (failover.passesOver(new LogId(frame.getLong(frame.position() + 1)), learners::all)) {
+                if (health.passesOver(new LogId(frame.getLong(frame.position() + 1)), learners::all)) {
                     disconnect();
                     return false;
                 }
-                failover.onValues();
+                health.onValues();
             }
-            failover.onFrame();
+            health.policy().onServed();
             refusals = 0;
             long formerInstance = instance;
             int formerIndex = index;
@@ -230,14 +230,14 @@ public final class LogFeed implements AutoCloseable {
                 newsNanos = System.nanoTime();
                 // The first frame may only confirm where the feed begins.
                 if (formerInstance != 0) {
-                    failover.onCaughtUp();
+                    health.onCaughtUp();
                 }
             }
             return isGiven;
         }
         if (isOutrunAmong(learners)) {
             disconnect();
-            failover.onStalled(learners.all(), from(), System.nanoTime());
+            health.onStalled(learners.all(), from(), System.nanoTime());
         }
         return false;
     }
@@ -255,10 +255,10 @@ public final class LogFeed implements AutoCloseable {
      * Leaves a learner that has brought nothing new for too long. Call it after each {@link #read}.
      *
      * @param isBehind whether the caller knows that the log has more than it was given
-     * @throws Failure.LogGone as {@link Failover#onRead} does
+     * @throws Failure.LogGone as {@link ReaderHealth#onRead} does
      */
     public void leaveIfStalled(BooleanSupplier isBehind) {
-        if (isConnected() && failover.onRead(isBehind.getAsBoolean(), learners.all(), from(), System.nanoTime())) {
+        if (isConnected() && health.onRead(isBehind.getAsBoolean(), learners.all(), from(), System.nanoTime())) {
             disconnect();
         }
     }
@@ -279,7 +279,7 @@ public final class LogFeed implements AutoCloseable {
     /** Says that the reader has got the log up to a position by other means, and needs no learner for now. */
     void continueElsewhere(LogPosition next) {
         disconnect();
-        failover.onCaughtUp();
+        health.onCaughtUp();
         instance = next.instance();
         index = next.index();
         isCurrent = false;
@@ -297,9 +297,9 @@ public final class LogFeed implements AutoCloseable {
         List<LearnerCalls> all = learners.all();
         hasOthers = all.size() > 1;
         List<HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription>> outcomes = learners.subscriptions()
-                .first(failover.candidates(all), one -> one.subscribe(request), LearnerCalls.Subscription::close);
+                .first(health.policy().candidates(all), one -> one.subscribe(request), LearnerCalls.Subscription::close);
         if (outcomes.getLast() instanceof HedgedCalls.Answered(LearnerCalls answering, var made)) {
-            failover.turnTo(answering, all);
+            health.policy().turnTo(all.indexOf(answering));
             learner = answering;
             connection = made;
             if (closed) {
@@ -308,7 +308,7 @@ public final class LogFeed implements AutoCloseable {
             return made;
         }
         for (HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription> outcome : outcomes) {
-            failover.turnTo(outcome.node(), all);
+            health.policy().turnTo(all.indexOf(outcome.node()));
             if (outcome instanceof HedgedCalls.Failed(var unused, LearnerException refusal)) {
                 ended(refusal, consumer);
             } else if (outcome instanceof HedgedCalls.Failed(var unused, IOException why)) {
@@ -322,7 +322,7 @@ public final class LogFeed implements AutoCloseable {
     /** Waits before the next connection. */
     private void pause(long nanosMax) throws InterruptedException {
         if (!closed) {
-            TimeUnit.MILLISECONDS.sleep(Math.min(failover.nextPauseMillis(), TimeUnit.NANOSECONDS.toMillis(nanosMax)));
+            TimeUnit.NANOSECONDS.sleep(Math.min(health.policy().nextPauseNanos(), nanosMax));
         }
     }
 
@@ -332,7 +332,7 @@ public final class LogFeed implements AutoCloseable {
             throw new Failure.Fenced(end.reason());
         }
         consumer.disconnected(end);
-        failover.onEnded(end, learners.all(), from(), System.nanoTime());
+        health.onEnded(end, learners.all(), from(), System.nanoTime());
         if ((end.kind() == Kind.UNAVAILABLE || end.kind() == Kind.DAMAGED) && ++refusals == REFUSALS_UNTIL_WARNING) {
             logger.log(System.Logger.Level.WARNING,
                     "no learner gives the log from " + from() + " on, and the reader keeps trying: " + end.reason());

@@ -38,7 +38,7 @@ public final class ChannelEndpoint implements Endpoint {
     private static final String DAMAGED = "urn:synod:problem:damaged";
 
     /** An answer whose head has come. Its channel must be closed. */
-    record Begun(Line line, Channel channel, int status, CallHead head, long waitNanos) implements AutoCloseable {
+    record Begun(LearnerSocket socket, Channel channel, int status, CallHead head, long waitNanos) implements AutoCloseable {
 
         /** Reads the body, into a stream if one is given and the status is 200. */
         Reply read(@Nullable OutputStream into) throws IOException {
@@ -83,15 +83,15 @@ public final class ChannelEndpoint implements Endpoint {
             throws IOException, InterruptedException {
         Body body = json == null ? Body.NONE : Body.of(json.getBytes(StandardCharsets.UTF_8));
         CallHead head = json == null ? new CallHead("GET " + path, 0, Map.of()) : headOfPost(path, body);
-        Line line = connection.awaitLine(System.nanoTime() + wait.toNanos());
-        try (Begun begun = begin(line, head, body, wait.toNanos())) {
+        LearnerSocket socket = connection.awaitSocket(System.nanoTime() + wait.toNanos());
+        try (Begun begun = begin(socket, head, body, wait.toNanos())) {
             Reply reply = begun.read(null);
-            if (movesOn(line, head, reply)) {
+            if (movesOn(socket, head, reply)) {
                 throw new IOException(HttpStreamCalls.refusal(reply.status(), reply.body()));
             }
             return new ServiceCalls.Answer(reply.status(), reply.body());
         } catch (SocketTimeoutException e) {
-            connection.tryAnother(line, "it does not answer a call");
+            connection.tryAnother(socket, "it does not answer a call");
             throw e;
         }
     }
@@ -123,46 +123,46 @@ public final class ChannelEndpoint implements Endpoint {
         long endNanos = System.nanoTime() + connection.deadlineNanos();
         boolean hasMoved = false;
         while (true) {
-            Line line = connection.awaitLine(endNanos);
+            LearnerSocket socket = connection.awaitSocket(endNanos);
             // No other learner is asked meanwhile, so the call waits long enough for a hung one to be left.
-            try (Begun begun = begin(line, head, body, Math.max(wait.toNanos(), endNanos - System.nanoTime()))) {
+            try (Begun begun = begin(socket, head, body, Math.max(wait.toNanos(), endNanos - System.nanoTime()))) {
                 Reply reply = begun.read(into);
                 boolean isUnavailable = reply.status() == HttpURLConnection.HTTP_UNAVAILABLE;
                 boolean isLate = System.nanoTime() - endNanos > 0;
                 if (isUnavailable && isLate && !hasMoved) {
                     // A learner that lags refuses only after the usual deadline, and another may answer at once.
-                    connection.tryAnother(line, HttpStreamCalls.refusal(reply.status(), reply.body()));
+                    connection.tryAnother(socket, HttpStreamCalls.refusal(reply.status(), reply.body()));
                     hasMoved = true;
-                    isLate = line.isOpen();
+                    isLate = socket.isOpen();
                     endNanos = System.nanoTime() + LAST_TRY_NANOS;
                 }
-                if (!(movesOn(line, head, reply) || isUnavailable && isRepeatable) || isLate) {
+                if (!(movesOn(socket, head, reply) || isUnavailable && isRepeatable) || isLate) {
                     return reply;
                 }
             } catch (SocketTimeoutException e) {
-                connection.tryAnother(line, "it does not answer a call");
+                connection.tryAnother(socket, "it does not answer a call");
                 throw e;
             } catch (ChannelEndedException e) {
                 if (!isRepeatable || System.nanoTime() - endNanos > 0) {
                     throw e;
                 }
             }
-            if (line.isOpen()) {
+            if (socket.isOpen()) {
                 TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             }
         }
     }
 
     /** Sends a request, and waits for the head of its answer. */
-    static Begun begin(Line line, CallHead request, Body body, long waitNanos)
+    static Begun begin(LearnerSocket socket, CallHead request, Body body, long waitNanos)
             throws IOException, InterruptedException {
-        Channel channel = line.open(Channel.Kind.CALL, request.toMessage());
+        Channel channel = socket.open(Channel.Kind.CALL, request.toMessage());
         try {
             if (body.bytes() > 0) {
                 upload(body, channel, waitNanos);
             }
             CallHead head = CallHead.take(channel, waitNanos);
-            return new Begun(line, channel, Integer.parseInt(head.line()), head, waitNanos);
+            return new Begun(socket, channel, Integer.parseInt(head.line()), head, waitNanos);
         } catch (IOException | InterruptedException | RuntimeException e) {
             channel.close(Channel.NORMAL, "");
             throw e;
@@ -177,8 +177,8 @@ public final class ChannelEndpoint implements Endpoint {
         }
     }
 
-    /** Leaves the line if a new token or another learner may get a better answer, and returns whether it has. */
-    boolean movesOn(Line line, CallHead request, Reply reply) {
+    /** Leaves the socket if a new token or another learner may get a better answer, and returns whether it has. */
+    boolean movesOn(LearnerSocket socket, CallHead request, Reply reply) {
         if (reply.status() < HttpURLConnection.HTTP_BAD_REQUEST) {
             return false;
         }
@@ -188,13 +188,13 @@ public final class ChannelEndpoint implements Endpoint {
             throw new Failure.Denied(detail);
         }
         if (reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
-            line.leave(detail);
+            socket.leave(detail);
             return true;
         }
         return request.bodyBytes() == 0 && (reply.status() == HttpURLConnection.HTTP_GONE
                 || OTHER_LOG.equals(problem.type()) || DAMAGED.equals(problem.type()))
                 && !new LearnerException(reply.status(), detail).isLoss()
-                && connection.onLack(line, request.line(), detail);
+                && connection.onLack(socket, request.line(), detail);
     }
 
     @Override

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Whichever learner a connection leads to at the moment. To the rest of the library it is the only learner. */
 public final class ConnectedLearner extends CalledLearner {
 
-    /** A reader's poll must return in time, so a subscription waits only briefly for a line, and is tried again. */
-    private static final long LINE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+    /** A reader's poll must return in time, so a subscription waits only briefly for a socket, and is tried again. */
+    private static final long SOCKET_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** A learner that ends a subscription so lacks what follows. */
     private static final Set<Kind> LACKS = Set.of(Kind.CONFLICT, Kind.GONE, Kind.DAMAGED);
@@ -52,19 +52,19 @@ public final class ConnectedLearner extends CalledLearner {
         CallHead request = new CallHead("GET /peer/subscription?progress=true&" + queryOf(read), 0, Map.of());
         LearnerException refusal;
         try {
-            Line line = connection.awaitLine(System.nanoTime() + LINE_NANOS_MAX);
+            LearnerSocket socket = connection.awaitSocket(System.nanoTime() + SOCKET_NANOS_MAX);
             ChannelEndpoint.Begun begun =
-                    ChannelEndpoint.begin(line, request, Endpoint.Body.NONE, ANSWER_MAX.toNanos());
+                    ChannelEndpoint.begin(socket, request, Endpoint.Body.NONE, ANSWER_MAX.toNanos());
             if (begun.status() == HttpURLConnection.HTTP_OK) {
-                return new Frames(line, begun.channel(), request.line());
+                return new Frames(socket, begun.channel(), request.line());
             }
             try (begun) {
                 Endpoint.Reply reply = begun.read(null);
                 refusal = refusalOf(reply.status(), reply.body());
-                refusal = calls.movesOn(line, request, reply) ? LearnerException.broken(refusal.reason()) : refusal;
+                refusal = calls.movesOn(socket, request, reply) ? LearnerException.broken(refusal.reason()) : refusal;
             }
             if (refusal.kind() == Kind.UNAVAILABLE) {
-                connection.onNoPlace(line, refusal.reason());
+                connection.onNoPlace(socket, refusal.reason());
             } else if (refusal.kind() == Kind.BUSY) {
                 connection.onTooManyReaders(refusal.reason());
             }
@@ -82,13 +82,13 @@ public final class ConnectedLearner extends CalledLearner {
 
     private final class Frames implements Pushed {
 
-        private final Line line;
+        private final LearnerSocket socket;
         private final Channel channel;
         private final String request;
 
-        Frames(Line line, Channel channel, String request) {
+        Frames(LearnerSocket socket, Channel channel, String request) {
             this.request = request;
-            this.line = line;
+            this.socket = socket;
             this.channel = channel;
         }
 
@@ -101,7 +101,7 @@ public final class ConnectedLearner extends CalledLearner {
                 return channel.take(nanos);
             } catch (ChannelEndedException e) {
                 LearnerException end = new LearnerException(e.code(), StreamCalls.why(e));
-                boolean movesOn = LACKS.contains(end.kind()) && connection.onLack(line, request, end.reason());
+                boolean movesOn = LACKS.contains(end.kind()) && connection.onLack(socket, request, end.reason());
                 throw movesOn ? LearnerException.broken(end.reason()) : end;
             }
         }

@@ -28,8 +28,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lasting connection of an application. Its thread keeps one {@link Line} to some learner, and reads that line.
- * When the line ends, the thread connects again, with a new token if there is a supplier. Thread-safe.
+ * The lasting connection of an application. Its thread keeps one {@link LearnerSocket} to some learner, and reads that socket.
+ * When the socket ends, the thread connects again, with a new token if there is a supplier. Thread-safe.
  */
 public final class RemoteConnection implements AutoCloseable {
 
@@ -49,11 +49,11 @@ public final class RemoteConnection implements AutoCloseable {
             .inheritInheritableThreadLocals(false).unstarted(this::run);
 
     /** The monitor of this field guards it. */
-    private final HostChoice<PeerAddress> hosts;
+    private final ConnectionHealth<PeerAddress> hosts;
 
-    /** Advances when a line has begun or an attempt has failed. Unlike a latch, it wakes each waiter by itself. */
+    /** Advances when a socket has begun or an attempt has failed. Unlike a latch, it wakes each waiter by itself. */
     private final Phaser changes = new Phaser(1);
-    private volatile @Nullable Line line;
+    private volatile @Nullable LearnerSocket socket;
     private volatile LogId log = LogId.UNKNOWN;
     private volatile boolean awaitsToken;
     private volatile boolean closed;
@@ -79,11 +79,11 @@ public final class RemoteConnection implements AutoCloseable {
         this.tokens = tokens;
         this.deadlineNanos = deadline.toNanos();
         this.dialer = dialer;
-        this.hosts = new HostChoice<>(url.hosts(), tokens != null);
+        this.hosts = new ConnectionHealth<>(url.hosts(), tokens != null);
         thread.start();
     }
 
-    private <R> R ask(Function<HostChoice<PeerAddress>, R> question) {
+    private <R> R ask(Function<ConnectionHealth<PeerAddress>, R> question) {
         synchronized (hosts) {
             return question.apply(hosts);
         }
@@ -94,9 +94,9 @@ public final class RemoteConnection implements AutoCloseable {
             while (!closed) {
                 LearnerException why = attempt();
                 long pauseNanos = ask(choice -> choice.onFailed(why, System.nanoTime()));
-                lastToken = HostChoice.refusesToken(why) ? null : lastToken;
+                lastToken = ConnectionHealth.refusesToken(why) ? null : lastToken;
                 tell();
-                if (ask(HostChoice::hasTriedAll)) {
+                if (ask(ConnectionHealth::hasTriedAll)) {
                     warnIfDue(obstacle());
                 }
                 // Applications that have lost the same learner must not all come back at the same moment.
@@ -109,11 +109,11 @@ public final class RemoteConnection implements AutoCloseable {
     }
 
     private LearnerException attempt() throws InterruptedException {
-        PeerAddress host = ask(HostChoice::host);
+        PeerAddress host = ask(ConnectionHealth::host);
         try {
             WebSocketHandshake.Request request = new WebSocketHandshake.Request(url.prefix() + Multiplexer.PATH,
-                    List.of(Multiplexer.PROTOCOL), authorization(), ask(HostChoice::handshakeMillis));
-            return new Line(WebSocketHandshake.open(dialer, security, host, request), host, random, this::onHeartbeat)
+                    List.of(Multiplexer.PROTOCOL), authorization(), ask(ConnectionHealth::handshakeMillis));
+            return new LearnerSocket(WebSocketHandshake.open(dialer, security, host, request), host, random, this::onHeartbeat)
                     .read();
         } catch (LearnerException e) {
             return HandshakeFailures.explain(host, e);
@@ -121,8 +121,8 @@ public final class RemoteConnection implements AutoCloseable {
             // Nothing else would ever connect again.
             return LearnerException.broken(host + ": " + e);
         } finally {
-            if (line != null) {
-                line = null;
+            if (socket != null) {
+                socket = null;
                 synchronized (hosts) {
                     hosts.onDisconnected(System.nanoTime());
                 }
@@ -153,9 +153,9 @@ public final class RemoteConnection implements AutoCloseable {
         return "Bearer " + lastToken;
     }
 
-    private void onHeartbeat(Line from) {
+    private void onHeartbeat(LearnerSocket from) {
         LearnerHeartbeat learner = from.learner();
-        boolean isFirst = line == null;
+        boolean isFirst = socket == null;
         boolean leaves = ask(choice -> {
             if (isFirst) {
                 choice.onConnected(System.nanoTime());
@@ -171,7 +171,7 @@ public final class RemoteConnection implements AutoCloseable {
             onLog(learner.log());
         }
         if (isFirst) {
-            line = from;
+            socket = from;
             tell();
             if (hasWarned) {
                 hasWarned = false;
@@ -196,27 +196,27 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
-    /** Has code run whenever a line has begun or an attempt has failed. The code must not wait. */
+    /** Has code run whenever a socket has begun or an attempt has failed. The code must not wait. */
     void listen(Runnable onChange) {
         listeners.add(onChange);
     }
 
-    /** Returns the present line; null if there is none. */
+    /** Returns the present socket; null if there is none. */
     @Nullable
-    Line line() {
-        Line present = line;
+    LearnerSocket socket() {
+        LearnerSocket present = socket;
         return present != null && present.isOpen() ? present : null;
     }
 
     /**
-     * Waits for a line until a time of {@link System#nanoTime}.
+     * Waits for a socket until a time of {@link System#nanoTime}.
      *
      * @throws Failure if the token is refused, or the connection was closed
      */
-    Line awaitLine(long endNanos) throws ConnectException, InterruptedException {
+    LearnerSocket awaitSocket(long endNanos) throws ConnectException, InterruptedException {
         while (true) {
             int phase = changes.getPhase();
-            Line present = line();
+            LearnerSocket present = socket();
             if (closed) {
                 throw new Failure.Refused(RefusalReason.NOT_RUNNING, CLOSED);
             }
@@ -242,18 +242,18 @@ public final class RemoteConnection implements AutoCloseable {
      *
      * @throws Failure.Denied if the token is refused
      */
-    public void awaitFirstLine() throws ConnectException, InterruptedException {
+    public void awaitFirstSocket() throws ConnectException, InterruptedException {
         while (true) {
             int phase = changes.getPhase();
-            boolean isOver = closed || ask(HostChoice::isUnreachable);
-            if (ask(HostChoice::wasConnected)) {
+            boolean isOver = closed || ask(ConnectionHealth::isUnreachable);
+            if (ask(ConnectionHealth::wasConnected)) {
                 return;
             }
             if (isDenied()) {
-                throw new Failure.Denied(ask(HostChoice::obstacle));
+                throw new Failure.Denied(ask(ConnectionHealth::obstacle));
             }
             if (isOver) {
-                throw new ConnectException(ask(HostChoice::obstacle));
+                throw new ConnectException(ask(ConnectionHealth::obstacle));
             }
             changes.awaitAdvanceInterruptibly(phase);
         }
@@ -265,24 +265,24 @@ public final class RemoteConnection implements AutoCloseable {
 
     /** Says why calls may get no answer now. */
     public String obstacle() {
-        Line present = line();
+        LearnerSocket present = socket();
         if (present == null) {
             return "there is no connection: "
-                    + (awaitsToken ? "the supplier of tokens has not returned" : ask(HostChoice::obstacle));
+                    + (awaitsToken ? "the supplier of tokens has not returned" : ask(ConnectionHealth::obstacle));
         }
         String trouble = present.learner().trouble();
         return "the cluster has not decided in time" + (trouble.isEmpty() ? "" : ", and the learner says: " + trouble);
     }
 
     /** Leaves a learner that does not serve, if there may be another. */
-    void tryAnother(Line from, String why) {
+    void tryAnother(LearnerSocket from, String why) {
         if (ask(choice -> choice.hasOthers(from.learner()))) {
             from.leave(why);
         }
     }
 
-    /** Says that a line's learner takes no more readers. */
-    void onNoPlace(Line at, String refusal) {
+    /** Says that a socket's learner takes no more readers. */
+    void onNoPlace(LearnerSocket at, String refusal) {
         warnIfDue("a reader has no place: " + refusal);
         if (ask(choice -> choice.leavesFull(System.nanoTime()))) {
             tryAnother(at, refusal);
@@ -294,8 +294,8 @@ public final class RemoteConnection implements AutoCloseable {
         warnIfDue("a reader is refused: " + refusal);
     }
 
-    /** Says that a line's learner lacks a part of the log. Returns whether the caller should ask at the next line. */
-    boolean onLack(Line at, String request, String what) {
+    /** Says that a socket's learner lacks a part of the log. Returns whether the caller should ask at the next socket. */
+    boolean onLack(LearnerSocket at, String request, String what) {
         if (at.isOpen() && ask(choice -> choice.onLack(request, at.learner(), System.nanoTime()))) {
             at.leave(what);
         }
@@ -322,13 +322,13 @@ public final class RemoteConnection implements AutoCloseable {
     }
 
     URI uri(String path) {
-        return URI.create(security.scheme() + "://" + ask(HostChoice::host) + path);
+        return URI.create(security.scheme() + "://" + ask(ConnectionHealth::host) + path);
     }
 
     @Override
     public void close() {
         closed = true;
-        Line last = line;
+        LearnerSocket last = socket;
         try {
             if (last != null) {
                 last.close(CLOSED);

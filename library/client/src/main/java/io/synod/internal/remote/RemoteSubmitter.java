@@ -37,7 +37,7 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     /** A learner drops what a closed connection has left, such as the release of a lock, so closing waits a little. */
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private record Claimed(Line line, Channel channel) {}
+    private record Claimed(LearnerSocket socket, Channel channel) {}
 
     private final RemoteConnection connection;
     private final Queue<LongConsumer> tasks = new ConcurrentLinkedQueue<>();
@@ -121,10 +121,10 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     }
 
     private void claim(long nowNanos) {
-        Line line = connection.line();
-        if (line != null) {
-            Channel channel = line.open(Channel.Kind.SESSION, SessionMessages.write(producer.claim(nowNanos)));
-            claimed = new Claimed(line, channel);
+        LearnerSocket socket = connection.socket();
+        if (socket != null) {
+            Channel channel = socket.open(Channel.Kind.SESSION, SessionMessages.write(producer.claim(nowNanos)));
+            claimed = new Claimed(socket, channel);
             channel.listen(this::wake);
             hasNews = true;
         } else if (connection.isDenied()) {
@@ -147,7 +147,7 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
                 hasOpenedSession = true;
             }
         } catch (ChannelEndedException | ProtocolException e) {
-            from.line.leave(StreamCalls.why(e));
+            from.socket.leave(StreamCalls.why(e));
             endClaim();
         }
     }
@@ -169,7 +169,7 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
             to.channel.post(entries.buffer());
         }
         if (producer.takeStall(nowNanos)) {
-            connection.tryAnother(to.line, "it reports no outcomes");
+            connection.tryAnother(to.socket, "it reports no outcomes");
         }
     }
 

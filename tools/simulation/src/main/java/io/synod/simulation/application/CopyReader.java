@@ -1,7 +1,7 @@
 package io.synod.simulation.application;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.Failover;
+import io.synod.internal.read.ReaderHealth;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.replicate.copy.CopyMachine;
 import io.synod.internal.replicate.copy.LoadStep;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * Takes the {@link LoadStep}s of one copy, as the copy's own thread does in production. It reads the log in pages from
- * the learner that {@link Failover} chooses.
+ * the learner that {@link ReaderHealth} chooses.
  */
 final class CopyReader {
 
@@ -42,7 +42,7 @@ final class CopyReader {
     private final CompletableFuture<Boolean> present;
     private final int pageValuesMax;
     private final long lagNanosMean;
-    private Failover<Integer> failover = new Failover<>(0);
+    private ReaderHealth<Integer> health = new ReaderHealth<>(0);
     private LogId log = LogId.UNKNOWN;
     private LogPosition next = new LogPosition(1, 0);
 
@@ -110,13 +110,13 @@ final class CopyReader {
 
     private void open(LoadStep.Open step) {
         process.note("reads log " + step.log() + " from instance " + step.instance() + " on");
-        failover = new Failover<>(process.random().nextInt(process.host().learners().size()));
+        health = new ReaderHealth<>(process.random().nextInt(process.host().learners().size()));
         log = step.log();
         next = new LogPosition(step.instance(), 0);
         CompletableFuture<Boolean> waited = present.copy();
         process.after(step.presentNanos(), () -> waited.complete(false));
         process.when(waited, _ -> {
-            failover.prefer(process.host().presentLog(), log);
+            health.prefer(process.host().presentLog(), log);
             decide(machine::onOpened);
         }, this::failed);
     }
@@ -125,13 +125,13 @@ final class CopyReader {
         List<Integer> learners = process.host().learners();
         LogId named = log;
         LogPosition from = next;
-        process.shared().http().<Pages.Page>callHeld(process.host().host(), failover.choose(learners),
+        process.shared().http().<Pages.Page>callHeld(process.host().host(), health.policy().choose(learners),
                 SILENCE_NANOS, (learner, reply) -> serve(learner.pages(), named, from, reply), answer -> {
                     switch (answer) {
                         case Answer.Ok<Pages.Page> ok ->
                                 process.after(0, () -> decide(() -> give(ok.value(), learners)));
                         case Answer.Failed<Pages.Page> refusal -> process.after(
-                                TimeUnit.MILLISECONDS.toNanos(failover.nextPauseMillis()),
+                                health.policy().nextPauseNanos(),
                                 () -> decide(() -> ended(refusal, learners)));
                     }
                 });
@@ -156,13 +156,13 @@ final class CopyReader {
     }
 
     private LoadStep give(Pages.Page page, List<Integer> learners) {
-        int learner = failover.choose(learners);
-        if (failover.passesOver(page.log(), () -> learners)) {
+        int learner = health.policy().choose(learners);
+        if (health.passesOver(page.log(), () -> learners)) {
             process.note("passes over learner " + learner + ", which delivers log " + page.log());
-            return machine.onRead(failover.isLacking());
+            return machine.onRead(health.isLacking());
         }
-        failover.onValues();
-        failover.onFrame();
+        health.onValues();
+        health.policy().onServed();
         log = page.log().isKnown() ? page.log() : log;
         for (Pages.Value value : page.values()) {
             machine.onValue(log, value.instance(), value.index(), value.stamp(),
@@ -174,10 +174,10 @@ final class CopyReader {
             machine.onComplete(log, next.instance());
         }
         boolean isBehind = machine.isBehind(process.host().presentLog(), process.newestPoint());
-        if (failover.onRead(isBehind, learners, next.toString(), process.nowNanos())) {
+        if (health.onRead(isBehind, learners, next.toString(), process.nowNanos())) {
             process.note("leaves learner " + learner + ", which brings nothing from " + next + " on");
         }
-        return machine.onRead(failover.isLacking());
+        return machine.onRead(health.isLacking());
     }
 
     private LoadStep ended(Answer.Failed<?> refusal, List<Integer> learners) {
@@ -186,10 +186,10 @@ final class CopyReader {
             case GONE -> GONE;
             default -> LOST;
         };
-        if (code != LOST || failover.isLacking()) {
-            process.note("is refused by learner " + failover.choose(learners) + ": " + refusal.detail());
+        if (code != LOST || health.isLacking()) {
+            process.note("is refused by learner " + health.policy().choose(learners) + ": " + refusal.detail());
         }
-        failover.onEnded(new LearnerException(code, refusal.detail()), learners, next.toString(), process.nowNanos());
-        return machine.onRead(failover.isLacking());
+        health.onEnded(new LearnerException(code, refusal.detail()), learners, next.toString(), process.nowNanos());
+        return machine.onRead(health.isLacking());
     }
 }

@@ -5,7 +5,7 @@ import io.synod.client.output.RefusalReason;
 import io.synod.internal.Failure;
 import io.synod.internal.read.ConsumerMachine;
 import io.synod.internal.read.ConsumerMachine.Step;
-import io.synod.internal.read.Failover;
+import io.synod.internal.read.ReaderHealth;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.model.Selection;
 import io.synod.model.Write;
@@ -24,7 +24,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,7 +147,7 @@ public final class StreamConsumer implements Application {
     private final class Run {
 
         private final ConsumerMachine<Position> machine;
-        private final Failover<Integer> failover = new Failover<>(random.between(0, 100));
+        private final ReaderHealth<Integer> failover = new ReaderHealth<>(random.between(0, 100));
         /** The values that were read and not polled yet, and the position after all that was read. */
         private final ArrayDeque<Reads.Entry> unpolled = new ArrayDeque<>();
         private @Nullable Position read;
@@ -191,7 +190,7 @@ public final class StreamConsumer implements Application {
                 return;
             }
             List<Integer> learners = host.learners();
-            reads.read(host, failover.choose(learners), consumer.inputs(), read, false, answer -> {
+            reads.read(host, failover.policy().choose(learners), consumer.inputs(), read, false, answer -> {
                 switch (answer) {
                     case Answer.Ok<Reads.Page> ok -> onPage(ok.value(), waitNanos);
                     case Answer.Failed<Reads.Page> failed -> onFailed(failed, learners);
@@ -200,7 +199,7 @@ public final class StreamConsumer implements Application {
         }
 
         private void onPage(Reads.Page page, long waitNanos) {
-            failover.onFrame();
+            failover.policy().onServed();
             failover.onValues();
             read = new Position(page.log(), page.next());
             unpolled.addAll(page.entries());
@@ -220,7 +219,7 @@ public final class StreamConsumer implements Application {
             try {
                 failover.onEnded(new LearnerException(code, failed.detail()), learners, String.valueOf(read),
                         host.nowNanos());
-                pollNothingAfter(TimeUnit.MILLISECONDS.toNanos(failover.nextPauseMillis()));
+                pollNothingAfter(failover.policy().nextPauseNanos());
             } catch (Failure.LogGone gone) {
                 runAgainAfter(gone);
             }

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One WebSocket to one learner, with its channels. A {@link RemoteConnection} has one line at a time. Thread-safe. */
-final class Line implements Multiplexer.End {
+/** One WebSocket to one learner, with its channels. A {@link RemoteConnection} has one socket at a time. Thread-safe. */
+final class LearnerSocket implements Multiplexer.End {
 
     /** Silence is counted in reads and not in time, so that a pause of this process does not count. */
     private static final int SILENT_READS_MAX = 3;
@@ -25,13 +25,13 @@ final class Line implements Multiplexer.End {
 
     private final ClientWebSocket socket;
     private final PeerAddress host;
-    private final Consumer<Line> onHeartbeat;
+    private final Consumer<LearnerSocket> onHeartbeat;
     private final Multiplexer channels = new Multiplexer(this);
     private final Thread writer;
     private volatile @Nullable LearnerHeartbeat learner;
 
     /** @param onHeartbeat is told of each heartbeat, on the reading thread */
-    Line(ClientWebSocket socket, PeerAddress host, RandomGenerator masks, Consumer<Line> onHeartbeat) {
+    LearnerSocket(ClientWebSocket socket, PeerAddress host, RandomGenerator masks, Consumer<LearnerSocket> onHeartbeat) {
         this.socket = socket;
         this.host = host;
         this.onHeartbeat = onHeartbeat;
@@ -47,7 +47,7 @@ final class Line implements Multiplexer.End {
         }
     }
 
-    /** Reads on the calling thread until the line has ended, and returns why it has. */
+    /** Reads on the calling thread until the socket has ended, and returns why it has. */
     LearnerException read() throws InterruptedException {
         String why = "it has fallen silent";
         try {
@@ -68,7 +68,7 @@ final class Line implements Multiplexer.End {
         return LearnerException.broken(host + ": " + why);
     }
 
-    /** Returns the learner's last heartbeat. A line is used only after the first. */
+    /** Returns the learner's last heartbeat. A socket is used only after the first. */
     LearnerHeartbeat learner() {
         return Objects.requireNonNull(learner);
     }
@@ -81,18 +81,18 @@ final class Line implements Multiplexer.End {
         return channels.isOpen();
     }
 
-    /** Breaks the line off, so that the connection goes on at the next host. The call does not wait. */
+    /** Breaks the socket off, so that the connection goes on at the next host. The call does not wait. */
     void leave(String why) {
         socket.abort(why);
         channels.end(host + ": " + why);
     }
 
-    /** Has what is queued sent, and the line ended then. The call does not wait. */
+    /** Has what is queued sent, and the socket ended then. The call does not wait. */
     void finish(String why) {
         channels.end(why);
     }
 
-    /** Sends what is queued, if that is quick, and ends the line. */
+    /** Sends what is queued, if that is quick, and ends the socket. */
     void close(String why) throws InterruptedException {
         finish(why);
         writer.join(LAST_FRAMES_MAX);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class HostChoiceTests {
+class ConnectionHealthTests {
 
     private static final long SECOND = 1_000_000_000;
     private static final PeerAddress ONE = PeerAddress.parse("one:1");
@@ -22,8 +22,8 @@ class HostChoiceTests {
         return new LearnerHeartbeat(new LogId(1), id, 3, trouble);
     }
 
-    private static HostChoice<PeerAddress> refusedThrice(boolean hasSupplier) {
-        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE), hasSupplier);
+    private static ConnectionHealth<PeerAddress> refusedThrice(boolean hasSupplier) {
+        ConnectionHealth<PeerAddress> choice = new ConnectionHealth<>(List.of(ONE), hasSupplier);
         choice.onConnected(0);
         choice.onDisconnected(10 * SECOND);
         for (int i = 0; i < 3; i++) {
@@ -35,7 +35,7 @@ class HostChoiceTests {
 
     @Test
     void pausesOnlyBetweenRoundsOfAllHostsAndForASecondAtMost() {
-        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE, TWO), false);
+        ConnectionHealth<PeerAddress> choice = new ConnectionHealth<>(List.of(ONE, TWO), false);
         long pause = 0;
         for (int round = 0; round < 200; round++) {
             assertThat(choice.host()).isEqualTo(ONE);
@@ -56,7 +56,7 @@ class HostChoiceTests {
 
     @Test
     void staysForAWhileIfAllLearnersHaveTrouble() {
-        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE), false);
+        ConnectionHealth<PeerAddress> choice = new ConnectionHealth<>(List.of(ONE), false);
         choice.onConnected(0);
 
         assertThat(IntStream.range(0, 20).filter(i -> choice.leaves(learner(i % 3, "cut off"), 0))).hasSize(6);
@@ -66,7 +66,7 @@ class HostChoiceTests {
 
     @Test
     void aPartOfTheLogIsGoneWhenEachLearnerLacksItOrNoOtherIsReached() {
-        HostChoice<PeerAddress> choice = new HostChoice<>(List.of(ONE), false);
+        ConnectionHealth<PeerAddress> choice = new ConnectionHealth<>(List.of(ONE), false);
 
         assertThat(IntStream.range(0, 3).mapToObj(id -> choice.onLack("from=1", learner(id, ""), 0)))
                 .containsExactly(true, true, false);

@@ -4,8 +4,7 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
-import java.util.ArrayList;
-import java.util.Collections;
+import io.synod.submission.concurrent.HostPolicy;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,15 +13,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which learner a reader asks next, how long the reader pauses before that, and when it gives up.
+ * Judges a reader's learner: it tells the {@link HostPolicy} to leave one that fails, stalls, lacks what follows or has
+ * a former log, and ends the read if none can help.
  *
  * @param <L> the type of learners
  */
 @Deterministic
-public final class Failover<L> {
-
-    private static final long RETRY_MILLIS_MIN = 10;
-    private static final long RETRY_MILLIS_MAX = 1_000;
+public final class ReaderHealth<L> {
 
     /** A reader waits so long for the only learner that may have what follows. A learner's restart takes less time. */
     private static final long LACKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
@@ -35,8 +32,7 @@ public final class Failover<L> {
 
     private static final LearnerException STALLED = LearnerException.broken("it brings nothing new");
 
-    private int learner;
-    private long retryMillis = RETRY_MILLIS_MIN;
+    private final HostPolicy policy = new HostPolicy();
 
     /** These learners lack what follows. The next fields say since when, and when and how that was last said. */
     private final Set<L> lacking = new LinkedHashSet<>();
@@ -60,36 +56,13 @@ public final class Failover<L> {
 
     private final Set<L> passedOver = new LinkedHashSet<>();
 
-    /** The reader has left these learners since it last got further. */
-    private final Set<L> left = new LinkedHashSet<>();
-
     /** @param first the index of the learner to begin with */
-    public Failover(int first) {
-        learner = first;
+    public ReaderHealth(int first) {
+        policy.turnTo(first);
     }
 
-    /** Returns the learner to ask, of the present ones. */
-    public L choose(List<L> all) {
-        return all.get(Math.floorMod(learner, all.size()));
-    }
-
-    /**
-     * Returns the learner to ask, followed by those that may be asked as well if it is slow to answer. A learner that
-     * the reader has just left is not among those, or it would overtake a slow learner again and again.
-     */
-    List<L> candidates(List<L> all) {
-        if (left.containsAll(all)) {
-            left.clear();
-        }
-        List<L> inOrder = new ArrayList<>(all);
-        Collections.rotate(inOrder, -Math.floorMod(learner, all.size()));
-        inOrder.subList(1, inOrder.size()).removeAll(left);
-        return inOrder;
-    }
-
-    /** Makes one of the {@link #candidates} the present learner, because it has answered. */
-    void turnTo(L answering, List<L> all) {
-        learner = all.indexOf(answering);
+    public HostPolicy policy() {
+        return policy;
     }
 
     /**
@@ -115,7 +88,7 @@ public final class Failover<L> {
         if (!preferred.isKnown() || !named.isKnown()) {
             return false;
         }
-        if (named.equals(preferred) || !passedOver.add(choose(all.get()))) {
+        if (named.equals(preferred) || !passedOver.add(policy.choose(all.get()))) {
             preferred = LogId.UNKNOWN;
             return false;
         }
@@ -126,11 +99,6 @@ public final class Failover<L> {
     /** Returns whether a learner lacks what follows, and no other learner has given it yet. */
     public boolean isLacking() {
         return !lacking.isEmpty();
-    }
-
-    /** Says that the learner has sent something. */
-    public void onFrame() {
-        retryMillis = RETRY_MILLIS_MIN;
     }
 
     /** Says that the reader has got what follows, or the learner's word that nothing follows. */
@@ -148,7 +116,7 @@ public final class Failover<L> {
 
     /** Says that the reader has got further, or waits for no learner any more. */
     void onCaughtUp() {
-        left.clear();
+        policy.onProgress();
         lacking.clear();
         stalls = 0;
     }
@@ -188,15 +156,8 @@ public final class Failover<L> {
      */
     void onStalled(List<L> all, String from, long nowNanos) {
         stalls++;
-        lacking.remove(choose(all));
+        lacking.remove(policy.choose(all));
         onEnded(STALLED, all, from, nowNanos);
-    }
-
-    /** Returns the pause before the next connection, which doubles with each connection that has brought nothing. */
-    public long nextPauseMillis() {
-        long millis = retryMillis;
-        retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * millis);
-        return millis;
     }
 
     /**
@@ -215,7 +176,7 @@ public final class Failover<L> {
                 if (lacking.isEmpty()) {
                     lackingNanos = nowNanos;
                 }
-                lacking.add(choose(all));
+                lacking.add(policy.choose(all));
                 refusedNanos = nowNanos;
                 lack = end.reason();
                 if (lacking.containsAll(all)) {
@@ -240,8 +201,7 @@ public final class Failover<L> {
     }
 
     private void leave(List<L> all) {
-        left.add(choose(all));
-        learner++;
+        policy.leave(all);
         isWaiting = false;
     }
 }

@@ -26,15 +26,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One learner of a library on UDP. While the library reads streams often, those reads share a {@link Line}, which is
- * opened in the background and closed when it is idle. Every other call, and every read without a line, is an HTTP
+ * One learner of a library on UDP. While the library reads streams often, those reads share a {@link LearnerSocket}, which is
+ * opened in the background and closed when it is idle. Every other call, and every read without a socket, is an HTTP
  * request of its own. So a learner of 0.4.0, or one that takes no more connections, serves all the same. Thread-safe.
  */
-public final class LineEndpoint implements Endpoint {
+public final class PooledEndpoint implements Endpoint {
 
-    private static final System.Logger LOG = System.getLogger(LineEndpoint.class.getName());
+    private static final System.Logger LOG = System.getLogger(PooledEndpoint.class.getName());
     private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-    /** For this time after a line has ended or was refused, no line is opened. */
+    /** For this time after a socket has ended or was refused, no socket is opened. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int HANDSHAKE_MILLIS_MAX = 5_000;
     /** These calls are frequent, and change nothing, so they may be made again by HTTP. */
@@ -46,7 +46,7 @@ public final class LineEndpoint implements Endpoint {
     public static final class Pool implements AutoCloseable {
 
         private final ServiceCalls calls;
-        private final Map<PeerAddress, LineEndpoint> all = new ConcurrentHashMap<>();
+        private final Map<PeerAddress, PooledEndpoint> all = new ConcurrentHashMap<>();
         private volatile boolean isClosed;
 
         public Pool(ServiceCalls calls) {
@@ -55,57 +55,57 @@ public final class LineEndpoint implements Endpoint {
 
         /** Returns the endpoint of a learner's HTTP address, which stays the same through changes of members. */
         public Endpoint to(PeerAddress learner) {
-            return all.computeIfAbsent(learner, address -> new LineEndpoint(this, new HttpEndpoint(calls, address)));
+            return all.computeIfAbsent(learner, address -> new PooledEndpoint(this, new HttpEndpoint(calls, address)));
         }
 
         @Override
         public void close() {
             isClosed = true;
-            all.values().forEach(LineEndpoint::disconnect);
+            all.values().forEach(PooledEndpoint::disconnect);
         }
     }
 
     private final Pool pool;
     private final HttpEndpoint http;
-    private volatile @Nullable Line line;
+    private volatile @Nullable LearnerSocket socket;
     private volatile long usedNanos = System.nanoTime() - IDLE_NANOS_MAX;
     private volatile long failedNanos = System.nanoTime() - PAUSE_NANOS;
-    /** Opens and reads the line. This object's monitor guards the field. */
+    /** Opens and reads the socket. This object's monitor guards the field. */
     private @Nullable Thread reader;
 
-    private LineEndpoint(Pool pool, HttpEndpoint http) {
+    private PooledEndpoint(Pool pool, HttpEndpoint http) {
         this.pool = pool;
         this.http = http;
     }
 
     @Override
     public ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException {
-        Line open = json == null ? lineFor(path) : null;
-        return open == null ? http.call(path, json, wait) : new LineRequest(open, http, path).answer(wait);
+        LearnerSocket open = json == null ? socketFor(path) : null;
+        return open == null ? http.call(path, json, wait) : new PooledRequest(open, http, path).answer(wait);
     }
 
     @Override
     public @Nullable Pending begin(String path) {
-        Line open = line;
+        LearnerSocket open = socket;
         if (open == null || !open.learner().trouble().isEmpty()) {
-            // The reads may now be served by another learner's line, and must find their way back to this one.
+            // The reads may now be served by another learner's socket, and must find their way back to this one.
             if (System.nanoTime() - usedNanos < IDLE_NANOS_MAX) {
-                var unused = lineFor(path);
+                var unused = socketFor(path);
             }
             return null;
         }
         usedNanos = System.nanoTime();
-        return new LineRequest(open, http, path);
+        return new PooledRequest(open, http, path);
     }
 
     @Override
     public Reply send(String method, String path, Map<String, String> headers, Body body, Duration wait)
             throws IOException, InterruptedException {
-        Line open = lineFor(path);
+        LearnerSocket open = socketFor(path);
         if (open != null) {
             CallHead head = new CallHead(method + " " + path, body.bytes(), headers);
             try (ChannelEndpoint.Begun begun = ChannelEndpoint.begin(open, head, body, wait.toNanos())) {
-                if (!LineRequest.refusesToken(begun.status())) {
+                if (!PooledRequest.refusesToken(begun.status())) {
                     return begun.read(null);
                 }
             } catch (ChannelEndedException ignored) {
@@ -115,12 +115,12 @@ public final class LineEndpoint implements Endpoint {
         return http.send(method, path, headers, body, wait);
     }
 
-    /** Returns the line if it is open and carries a call. A call that follows another soon has the line opened. */
-    private @Nullable Line lineFor(String path) {
+    /** Returns the socket if it is open and carries a call. A call that follows another soon has the socket opened. */
+    private @Nullable LearnerSocket socketFor(String path) {
         if (CARRIED.stream().noneMatch(path::startsWith)) {
             return null;
         }
-        Line open = line;
+        LearnerSocket open = socket;
         boolean isFrequent = System.nanoTime() - usedNanos < IDLE_NANOS_MAX;
         usedNanos = System.nanoTime();
         if (open == null && isFrequent && System.nanoTime() - failedNanos >= PAUSE_NANOS) {
@@ -141,7 +141,7 @@ public final class LineEndpoint implements Endpoint {
             WebSocketHandshake.Request request = new WebSocketHandshake.Request(Multiplexer.PATH,
                     List.of(Multiplexer.PROTOCOL, Multiplexer.OPTIONAL), http.calls().authorization(),
                     HANDSHAKE_MILLIS_MAX);
-            LearnerException end = new Line(
+            LearnerException end = new LearnerSocket(
                     WebSocketHandshake.open(WebSocketHandshake.Dialer.TCP, http.calls(), http.address(), request),
                     http.address(), new SecureRandom(), this::onHeartbeat).read();
             LOG.log(System.Logger.Level.DEBUG, "A lasting connection has ended: {0}", end.reason());
@@ -149,12 +149,12 @@ public final class LineEndpoint implements Endpoint {
             LOG.log(System.Logger.Level.DEBUG, "There is no lasting connection to {0}: {1}", http, e.toString());
         } finally {
             failedNanos = System.nanoTime();
-            line = null;
+            socket = null;
         }
     }
 
-    private void onHeartbeat(Line from) {
-        line = from;
+    private void onHeartbeat(LearnerSocket from) {
+        socket = from;
         if (System.nanoTime() - usedNanos > IDLE_NANOS_MAX) {
             from.finish("it is idle");
         }

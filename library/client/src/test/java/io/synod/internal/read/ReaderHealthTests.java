@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class FailoverTests {
+class ReaderHealthTests {
 
     private static final List<String> ALL = List.of("a", "b");
     private static final LearnerException GONE = new LearnerException(4_410, "dropped");
@@ -21,75 +21,75 @@ class FailoverTests {
     private static final LogId FORMER = new LogId(1);
     private static final LogId PRESENT = new LogId(2);
 
-    private final Failover<String> failover = new Failover<>(1);
+    private final ReaderHealth<String> health = new ReaderHealth<>(1);
 
     private boolean passesOver(LogId named) {
-        return failover.passesOver(named, () -> ALL);
+        return health.passesOver(named, () -> ALL);
     }
 
     @Test
     void aHoleAtEachLearnerIsWaitedOutButALostRangeEndsTheReadByName() {
         for (int minutes = 0; minutes < 4; minutes++) {
-            failover.onEnded(new LearnerException(4_500, "instance 4 is damaged here"), ALL, "4:0", minutes * MINUTE);
+            health.onEnded(new LearnerException(4_500, "instance 4 is damaged here"), ALL, "4:0", minutes * MINUTE);
         }
         String loss = "instances 4 to 6 are lost at every learner; the log continues at 7";
-        assertThatThrownBy(() -> failover.onEnded(new LearnerException(4_500, loss), ALL, "4:0", 0))
+        assertThatThrownBy(() -> health.onEnded(new LearnerException(4_500, loss), ALL, "4:0", 0))
                 .isInstanceOf(Failure.LogGone.class).hasMessage(loss);
     }
 
     @Test
     void aReaderBeginsWithALearnerOfTheClientsLogAndThenFollowsRecoveries() {
-        failover.prefer(PRESENT, FORMER);
+        health.prefer(PRESENT, FORMER);
         assertThat(passesOver(LogId.UNKNOWN)).isFalse();
         assertThat(passesOver(FORMER)).isTrue();
-        assertThat(failover.choose(ALL)).isEqualTo("a");
+        assertThat(health.policy().choose(ALL)).isEqualTo("a");
         assertThat(passesOver(PRESENT)).isFalse();
         assertThat(passesOver(new LogId(3))).isFalse();
     }
 
     @Test
     void aReaderTakesAnotherLogOnceItHasTriedEveryLearner() {
-        failover.prefer(PRESENT, LogId.UNKNOWN);
+        health.prefer(PRESENT, LogId.UNKNOWN);
         assertThat(passesOver(FORMER)).isTrue();
-        failover.onEnded(BROKEN, ALL, "1:0", 0);
+        health.onEnded(BROKEN, ALL, "1:0", 0);
         assertThat(passesOver(FORMER)).isFalse();
     }
 
     @Test
     void aReaderTakesALogThatContinuesTheClientsLog() {
-        failover.prefer(FORMER, FORMER);
+        health.prefer(FORMER, FORMER);
         assertThat(passesOver(PRESENT)).isFalse();
     }
 
     @Test
     void aReaderGivesUpWhenEveryLearnerLacksWhatFollows() {
-        failover.onEnded(GONE, ALL, "7:0", 0);
-        assertThat(failover.choose(ALL)).isEqualTo("a");
+        health.onEnded(GONE, ALL, "7:0", 0);
+        assertThat(health.policy().choose(ALL)).isEqualTo("a");
 
-        assertThatThrownBy(() -> failover.onEnded(GONE, ALL, "7:0", 0)).isInstanceOf(Failure.LogGone.class)
+        assertThatThrownBy(() -> health.onEnded(GONE, ALL, "7:0", 0)).isInstanceOf(Failure.LogGone.class)
                 .hasMessage("no learner has the log from 7:0 on: dropped");
     }
 
     @Test
     void aReaderWaitsAMinuteForTheOnlyLearnerThatMayHaveIt() {
-        failover.onEnded(GONE, ALL, "7:0", 0);
-        failover.onEnded(BROKEN, ALL, "7:0", MINUTE);
-        failover.onEnded(GONE, ALL, "7:0", MINUTE);
+        health.onEnded(GONE, ALL, "7:0", 0);
+        health.onEnded(BROKEN, ALL, "7:0", MINUTE);
+        health.onEnded(GONE, ALL, "7:0", MINUTE);
 
-        assertThatThrownBy(() -> failover.onEnded(BROKEN, ALL, "7:0", MINUTE + 1))
+        assertThatThrownBy(() -> health.onEnded(BROKEN, ALL, "7:0", MINUTE + 1))
                 .hasMessageStartingWith("no learner that answers");
     }
 
     /** Reads nothing once a second for half a minute, and returns the seconds at which the reader leaves a learner. */
     private long[] leaves(boolean isBehind, List<String> all) {
-        return LongStream.range(0, 30).filter(second -> failover.onRead(isBehind, all, "7:0", second * SECOND))
+        return LongStream.range(0, 30).filter(second -> health.onRead(isBehind, all, "7:0", second * SECOND))
                 .toArray();
     }
 
     @Test
     void aReaderThatIsBehindLeavesStalledLearnersMoreSlowlyInEachRound() {
         assertThat(leaves(true, ALL)).containsExactly(2, 5, 10, 15, 24);
-        assertThat(failover.choose(ALL)).isEqualTo("a");
+        assertThat(health.policy().choose(ALL)).isEqualTo("a");
     }
 
     @Test
@@ -105,24 +105,24 @@ class FailoverTests {
     @Test
     void aReaderStaysWithALearnerThatBringsSomething() {
         for (long second = 0; second < 10; second++) {
-            assertThat(failover.onRead(true, ALL, second / 2 + ":0", second * SECOND)).isFalse();
+            assertThat(health.onRead(true, ALL, second / 2 + ":0", second * SECOND)).isFalse();
         }
     }
 
     @Test
     void aReaderStaysWithALearnerWhoseFrameIsStillArriving() {
         for (long second = 0; second < 30; second++) {
-            failover.onPart();
-            assertThat(failover.onRead(true, ALL, "7:0", second * SECOND)).isFalse();
+            health.onPart();
+            assertThat(health.onRead(true, ALL, "7:0", second * SECOND)).isFalse();
         }
     }
 
     /** One learner refuses, and the other accepts the position and brings nothing. */
     private void refuseAndStall(long nanos) {
-        failover.onEnded(GONE, ALL, "7:0", nanos);
-        failover.onValues();
-        assertThat(failover.onRead(true, ALL, "7:0", nanos)).isFalse();
-        assertThat(failover.onRead(true, ALL, "7:0", nanos + 10 * SECOND)).isTrue();
+        health.onEnded(GONE, ALL, "7:0", nanos);
+        health.onValues();
+        assertThat(health.onRead(true, ALL, "7:0", nanos)).isFalse();
+        assertThat(health.onRead(true, ALL, "7:0", nanos + 10 * SECOND)).isTrue();
     }
 
     @Test
@@ -135,10 +135,10 @@ class FailoverTests {
 
     /** One learner refuses. The other accepts the position, and closes before it could count as stalled. */
     private void refuseAndPause(boolean isBehind, long nanos) {
-        failover.onEnded(GONE, ALL, "7:0", nanos);
-        failover.onValues();
-        assertThat(failover.onRead(isBehind, ALL, "7:0", nanos)).isFalse();
-        failover.onEnded(new LearnerException(1_013, "it is cut off"), ALL, "7:0", nanos + SECOND);
+        health.onEnded(GONE, ALL, "7:0", nanos);
+        health.onValues();
+        assertThat(health.onRead(isBehind, ALL, "7:0", nanos)).isFalse();
+        health.onEnded(new LearnerException(1_013, "it is cut off"), ALL, "7:0", nanos + SECOND);
     }
 
     @Test
@@ -156,49 +156,49 @@ class FailoverTests {
             refuseAndPause(false, second * SECOND);
         }
 
-        assertThat(failover.isLacking()).isFalse();
+        assertThat(health.isLacking()).isFalse();
     }
 
     @Test
     void aRefusalOfLongAgoDoesNotEndTheReaderOfAQuietLog() {
-        failover.onStalled(ALL, "7:0", 0);
-        failover.onEnded(new LearnerException(409, "another log"), ALL, "7:0", 0);
-        failover.onValues();
+        health.onStalled(ALL, "7:0", 0);
+        health.onEnded(new LearnerException(409, "another log"), ALL, "7:0", 0);
+        health.onValues();
 
-        failover.onEnded(BROKEN, ALL, "7:0", 60 * MINUTE);
+        health.onEnded(BROKEN, ALL, "7:0", 60 * MINUTE);
 
-        assertThat(failover.isLacking()).isFalse();
+        assertThat(health.isLacking()).isFalse();
     }
 
     @Test
     void aStalledLearnerThatGoesOnEndsTheLack() {
         refuseAndStall(0);
-        failover.onEnded(GONE, ALL, "7:0", 10 * SECOND);
-        failover.onValues();
-        assertThat(failover.isLacking()).isTrue();
+        health.onEnded(GONE, ALL, "7:0", 10 * SECOND);
+        health.onValues();
+        assertThat(health.isLacking()).isTrue();
 
-        assertThat(failover.onRead(true, ALL, "8:0", 11 * SECOND)).isFalse();
+        assertThat(health.onRead(true, ALL, "8:0", 11 * SECOND)).isFalse();
 
-        assertThat(failover.isLacking()).isFalse();
+        assertThat(health.isLacking()).isFalse();
     }
 
     @Test
     void aLearnerThatWasLeftDoesNotOvertakeTheNextUntilTheReaderGetsFurther() {
-        assertThat(failover.candidates(ALL)).containsExactly("b", "a");
-        failover.turnTo("a", ALL);
-        failover.onEnded(GONE, ALL, "7:0", 0);
-        assertThat(failover.candidates(ALL)).containsExactly("b");
-        failover.onCaughtUp();
-        assertThat(failover.candidates(ALL)).containsExactly("b", "a");
+        assertThat(health.policy().candidates(ALL)).containsExactly("b", "a");
+        health.policy().turnTo(ALL.indexOf("a"));
+        health.onEnded(GONE, ALL, "7:0", 0);
+        assertThat(health.policy().candidates(ALL)).containsExactly("b");
+        health.onCaughtUp();
+        assertThat(health.policy().candidates(ALL)).containsExactly("b", "a");
     }
 
     @Test
     void pausesDoubleUntilALearnerSendsSomething() {
-        assertThat(LongStream.generate(failover::nextPauseMillis).limit(9).toArray())
+        assertThat(LongStream.generate(() -> health.policy().nextPauseNanos() / 1_000_000).limit(9).toArray())
                 .containsExactly(10, 20, 40, 80, 160, 320, 640, 1_000, 1_000);
 
-        failover.onFrame();
+        health.policy().onServed();
 
-        assertThat(failover.nextPauseMillis()).isEqualTo(10);
+        assertThat(health.policy().nextPauseNanos()).isEqualTo(10_000_000);
     }
 }

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A GET on the line of a {@link LineEndpoint}. It is made again by HTTP if the line breaks or its token is refused. */
-final class LineRequest implements Endpoint.Pending {
+/** A GET on the socket of a {@link PooledEndpoint}. It is made again by HTTP if the socket breaks or its token is refused. */
+final class PooledRequest implements Endpoint.Pending {
 
     private static final String OK = Integer.toString(HttpURLConnection.HTTP_OK);
 
@@ -29,13 +29,13 @@ final class LineRequest implements Endpoint.Pending {
     private @Nullable IOException failure;
     private volatile boolean isAwaited;
 
-    LineRequest(Line line, HttpEndpoint http, String path) {
-        this.channel = line.open(Channel.Kind.CALL, new CallHead("GET " + path, 0, Map.of()).toMessage());
+    PooledRequest(LearnerSocket socket, HttpEndpoint http, String path) {
+        this.channel = socket.open(Channel.Kind.CALL, new CallHead("GET " + path, 0, Map.of()).toMessage());
         this.http = http;
         this.path = path;
     }
 
-    /** The token's file may have another token by now than the line has shown. */
+    /** The token's file may have another token by now than the socket has shown. */
     static boolean refusesToken(int status) {
         return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
     }

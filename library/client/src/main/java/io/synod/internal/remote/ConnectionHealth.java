@@ -3,6 +3,7 @@ package io.synod.internal.remote;
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.role.Deterministic;
+import io.synod.submission.concurrent.HostPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,16 +13,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which host a connection tries next, how long it pauses, when it leaves a learner, and when a refused token
- * counts as final. One address may hide many learners, so the same host is worth another try.
+ * Judges a connection's learner: when the {@link HostPolicy} is to leave it, and when a refused token counts as final.
+ * One address may hide many learners, so the same host is worth another try.
  *
  * @param <H> the type of hosts
  */
 @Deterministic
-final class HostChoice<H> {
-
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+final class ConnectionHealth<H> {
 
     /** A connection that has lasted so long counts as a success. While all learners have trouble, each gets so long. */
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -42,7 +40,7 @@ final class HostChoice<H> {
     private final boolean hasSupplier;
     private final Map<H, LearnerException> failures = new LinkedHashMap<>();
     private final Map<String, Lack> lacks = new LinkedHashMap<>();
-    private int next;
+    private final HostPolicy policy = new HostPolicy();
 
     /** How many attempts in a row have failed or ended soon, and how many of them have met a learner with trouble. */
     private long attempts;
@@ -53,14 +51,14 @@ final class HostChoice<H> {
     /** When a token was first refused since the last connection; null if none was. */
     private @Nullable Long refusedNanos;
 
-    HostChoice(List<H> hosts, boolean hasSupplier) {
+    ConnectionHealth(List<H> hosts, boolean hasSupplier) {
         this.hosts = hosts;
         this.hasSupplier = hasSupplier;
     }
 
     /** Returns the host of the present attempt or connection. */
     H host() {
-        return hosts.get(next);
+        return policy.choose(hosts);
     }
 
     /** Returns how long a handshake may be silent. A hung host must cost little, and a slow line must still work. */
@@ -77,7 +75,14 @@ final class HostChoice<H> {
 
     /** Says that the connection has ended. {@link #onFailed} follows. */
     void onDisconnected(long nowNanos) {
-        attempts = nowNanos - connectedNanos >= LASTING_NANOS ? 0 : attempts;
+        if (nowNanos - connectedNanos >= LASTING_NANOS) {
+            beginAnew();
+        }
+    }
+
+    private void beginAnew() {
+        attempts = 0;
+        policy.onServed();
     }
 
     /** Goes on to the next host, and returns the pause before it is tried, in nanoseconds. */
@@ -86,10 +91,8 @@ final class HostChoice<H> {
             refusedNanos = nowNanos;
         }
         failures.put(host(), why);
-        next = (next + 1) % hosts.size();
-        attempts++;
-        return attempts % hosts.size() != 0 ? 0
-                : Math.min(PAUSE_NANOS_MAX, PAUSE_NANOS_MIN << Math.min(10, attempts / hosts.size() - 1));
+        policy.leave(hosts);
+        return ++attempts % hosts.size() != 0 ? 0 : policy.nextPauseNanos();
     }
 
     /** Returns whether every host has failed since the last connection, and a balancer has had some tries. */
@@ -99,7 +102,7 @@ final class HostChoice<H> {
 
     /** Returns whether every host has failed, and none for the token, about which {@link #isDenied} decides. */
     boolean isUnreachable() {
-        return hasTriedAll() && failures.values().stream().noneMatch(HostChoice::refusesToken);
+        return hasTriedAll() && failures.values().stream().noneMatch(ConnectionHealth::refusesToken);
     }
 
     /** Returns whether any host has ever been connected. */
@@ -115,7 +118,7 @@ final class HostChoice<H> {
 
     /** Returns whether the token is refused, and there is no hope for another. */
     boolean isDenied(long nowNanos) {
-        return refusedNanos != null && hasTriedAll() && failures.values().stream().anyMatch(HostChoice::refusesToken)
+        return refusedNanos != null && hasTriedAll() && failures.values().stream().anyMatch(ConnectionHealth::refusesToken)
                 && !(hasSupplier && nowNanos - refusedNanos < (wasConnected ? RENEWAL_NANOS_MAX : FIRST_TOKEN_NANOS));
     }
 
@@ -159,7 +162,7 @@ final class HostChoice<H> {
         if (lacking.stream().distinct().count() >= learner.learners()) {
             return false;
         }
-        attempts = 0;
+        beginAnew();
         return true;
     }
 }
