@@ -140,7 +140,13 @@ public final class Channel {
         }
     }
 
-    /** Queues the first message, without having it sent. */
+    /** Posts a message, and sends it on the calling thread, because no other is under way. */
+    public void postLone(ByteBuffer message) {
+        begin(message);
+        connection.flush(true);
+    }
+
+    /** Queues a message, without having it sent. */
     void begin(ByteBuffer message) {
         isCorked = true;
         post(message);
@@ -155,7 +161,11 @@ public final class Channel {
     }
 
     static void park(long nanos) throws InterruptedException {
-        LockSupport.parkNanos(nanos);
+        if (nanos == Long.MAX_VALUE) {
+            LockSupport.park();
+        } else {
+            LockSupport.parkNanos(nanos);
+        }
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -93,6 +94,7 @@ public final class Multiplexer {
     private final AtomicLong opened = new AtomicLong();
     private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
     private volatile @Nullable Thread writer;
+    private volatile @Nullable Channel lastOpened;
     /** Is set once the first heartbeat is sent. */
     private volatile @Nullable Sink sink;
     /** Whoever holds this lock takes frames from the queue, and uses the next field. */
@@ -109,12 +111,9 @@ public final class Multiplexer {
         Channel channel = add(id, ANSWER_BYTES_MAX);
         enqueue(OPEN, id, ByteBuffer.wrap(new byte[] {kind.code}));
         channel.begin(first);
-        // A lone call finds room in the socket. An interrupt during the send ends the line, which few others use then.
-        if (kind == Channel.Kind.CALL && channels.size() == 1 && !Thread.currentThread().isInterrupted()) {
-            sendQueued();
-        } else {
-            flush();
-        }
+        Channel before = lastOpened;
+        lastOpened = channel;
+        flush(kind == Channel.Kind.CALL && (before == null || !before.isOpen()));
         return channel;
     }
 
@@ -200,14 +199,17 @@ public final class Multiplexer {
                 if (System.nanoTime() - beatNanos >= 0) {
                     beatNanos = System.nanoTime() + HEARTBEAT_NANOS;
                     put(new Frame(HEARTBEAT, 0, own.heartbeat()), outgoing);
+                    // A virtual thread's wait with a limit would wake the JDK's timer thread for every message.
+                    CompletableFuture.delayedExecutor(HEARTBEAT_NANOS, TimeUnit.NANOSECONDS, Runnable::run)
+                            .execute(this::flush);
                 }
                 sendMessage(to);
                 sink = to;
             } finally {
                 sending.unlock();
             }
-            if (frames.isEmpty() && isOpen()) {
-                Channel.park(beatNanos - System.nanoTime());
+            if (frames.isEmpty() && isOpen() && System.nanoTime() - beatNanos < 0) {
+                Channel.park(Long.MAX_VALUE);
             }
         }
     }
@@ -287,7 +289,19 @@ public final class Multiplexer {
         flush();
     }
 
-    /** Has the queued frames sent. */
+    /**
+     * Has the queued frames sent, by the calling thread if they are a lone request. That finds room in the socket. An
+     * interrupt during the send ends the connection, which few others use then.
+     */
+    void flush(boolean isLone) {
+        if (isLone && !Thread.currentThread().isInterrupted()) {
+            sendQueued();
+        } else {
+            flush();
+        }
+    }
+
+    /** Has the writer send the queued frames. */
     void flush() {
         LockSupport.unpark(writer);
     }

@@ -23,12 +23,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link RemoteProducer} on a thread of its own, and carries the producer's messages through a connection. */
+/**
+ * Runs a {@link RemoteProducer} in rounds, and carries its messages through a connection. The connection's thread runs
+ * the round for a report, and a lone caller the round for its value. The session's own thread runs all others, so that
+ * the values of busy callers gather meanwhile.
+ */
 public final class RemoteSubmitter implements Submitter, SubmissionLoop {
 
     /** While values wait, their deadlines are looked at so often. A claim that has failed pauses for as long. */
@@ -50,7 +55,15 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     private volatile long lingerEndNanos;
     private volatile boolean isClosing;
 
-    /** Only the thread uses the remaining fields. */
+    /** Whether nothing is under way, and the last value was under way alone. */
+    private volatile boolean expectsLoneCall;
+    /** The thread keeps ticking for a while after this time, so that lone callers need not wake it. */
+    private volatile long busyNanos = System.nanoTime();
+
+    /** Whoever runs a round holds this lock, which guards the remaining fields. */
+    private final ReentrantLock rounds = new ReentrantLock();
+    private @Nullable Submissions running;
+    private long outcomesSinceIdle;
     private final RemoteProducer producer;
     private @Nullable Claimed claimed;
     private long claimNanos = System.nanoTime();
@@ -63,8 +76,9 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
     @Override
     public Submissions start(Supplier<List<StreamCalls>> learners, Function<StreamCalls, Executor> asking) {
         Submissions submissions = new Submissions(producer, this, deadlineNanos(), this::presentLog, learners, asking);
+        running = submissions;
         thread = Thread.ofPlatform().name("synod-session").daemon().inheritInheritableThreadLocals(false)
-                .start(() -> run(submissions));
+                .start(this::run);
         connection.listen(this::wake);
         return submissions;
     }
@@ -74,40 +88,76 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
         LockSupport.unpark(thread);
     }
 
-    private void run(Submissions submissions) {
-        try {
-            while (!isClosing || System.nanoTime() - lingerEndNanos < 0 && !(tasks.isEmpty() && producer.isIdle())) {
-                if (!hasNews) {
-                    LockSupport.parkNanos(this, producer.isIdle() ? Multiplexer.HEARTBEAT_NANOS : TICK_NANOS);
-                }
+    private void run() {
+        while (!ended.isDone()) {
+            if (!hasNews) {
+                LockSupport.parkNanos(this, wasBusyWithin(2 * LINGER_NANOS) ? TICK_NANOS : Multiplexer.HEARTBEAT_NANOS);
+            }
+            rounds.lock();
+            try {
                 hasNews = false;
-                round(submissions, System.nanoTime());
+                runRound(false);
+            } finally {
+                rounds.unlock();
             }
-            Bytes closing = producer.closing();
-            if (claimed != null && closing != null) {
-                claimed.channel.post(closing.buffer());
-            }
-            ended.complete(RemoteConnection.CLOSED);
-        } catch (RuntimeException | Error e) {
-            ended.complete(e.toString());
-            throw e;
-        } finally {
-            endClaim();
         }
     }
 
-    private void round(Submissions submissions, long nowNanos) {
+    private boolean wasBusyWithin(long nanos) {
+        return System.nanoTime() - busyNanos < nanos;
+    }
+
+    /** A virtual thread that loses its carrier within a round would hold up the session. */
+    private void runHereIf(boolean fits, boolean isLoneCall) {
+        if (!fits || Thread.currentThread().isVirtual() || rounds.isLocked() || !rounds.tryLock()) {
+            wake();
+            return;
+        }
+        try {
+            runRound(isLoneCall);
+        } finally {
+            rounds.unlock();
+        }
+    }
+
+    private void runRound(boolean isLoneCall) {
+        if (ended.isDone()) {
+            return;
+        }
+        try {
+            round(Objects.requireNonNull(running), isLoneCall, System.nanoTime());
+            if (isClosing && (System.nanoTime() - lingerEndNanos >= 0 || tasks.isEmpty() && producer.isIdle())) {
+                Bytes closing = producer.closing();
+                if (claimed != null && closing != null) {
+                    claimed.channel.post(closing.buffer());
+                }
+                end(RemoteConnection.CLOSED);
+            }
+        } catch (RuntimeException | Error e) {
+            end(e.toString());
+            throw e;
+        }
+    }
+
+    private void end(String why) {
+        ended.complete(why);
+        endClaim();
+        wake();
+    }
+
+    private void round(Submissions submissions, boolean isLoneCall, long nowNanos) {
         if (claimed != null) {
             takeReports(claimed, nowNanos);
         }
         tellOutcomes(submissions, nowNanos);
         // One task takes all waiting calls, so a steady stream of tasks must not put off the sending.
         for (int left = tasks.size(); left > 0; left--) {
+            expectsLoneCall = false;
             tasks.remove().accept(nowNanos);
         }
         producer.onRound(nowNanos, connection::obstacle);
         if (claimed != null) {
-            send(claimed, nowNanos);
+            send(claimed, isLoneCall, nowNanos);
         } else if (producer.wantsChannel() && nowNanos - claimNanos >= 0) {
             claim(nowNanos);
         }
@@ -116,7 +166,15 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
 
     private void tellOutcomes(Submissions submissions, long nowNanos) {
         for (RemoteProducer.Outcome next = producer.nextOutcome(); next != null; next = producer.nextOutcome()) {
+            outcomesSinceIdle += next.count();
+            if (producer.isIdle()) {
+                expectsLoneCall = outcomesSinceIdle == 1;
+                outcomesSinceIdle = 0;
+            }
             submissions.onOutcome(next.firstSerial(), next.count(), next.outcome(), nowNanos);
+        }
+        if (!producer.isIdle()) {
+            busyNanos = nowNanos;
         }
     }
 
@@ -125,8 +183,9 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
         if (socket != null) {
             Channel channel = socket.open(Channel.Kind.SESSION, SessionMessages.write(producer.claim(nowNanos)));
             claimed = new Claimed(socket, channel);
-            channel.listen(this::wake);
-            hasNews = true;
+            // Any thread may end a channel, with any locks held. Only the connection's thread brings reports.
+            channel.listen(() -> runHereIf(channel.isOpen(), false));
+            wake();
         } else if (connection.isDenied()) {
             producer.deny(connection.obstacle());
         }
@@ -160,13 +219,17 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
         }
     }
 
-    private void send(Claimed to, long nowNanos) {
+    private void send(Claimed to, boolean isLoneCall, long nowNanos) {
         while (to.channel.hasRoom()) {
             Bytes entries = producer.nextEntries(nowNanos);
             if (entries == null) {
                 break;
             }
-            to.channel.post(entries.buffer());
+            if (isLoneCall) {
+                to.channel.postLone(entries.buffer());
+            } else {
+                to.channel.post(entries.buffer());
+            }
         }
         if (producer.takeStall(nowNanos)) {
             connection.tryAnother(to.socket, "it reports no outcomes");
@@ -179,7 +242,7 @@ public final class RemoteSubmitter implements Submitter, SubmissionLoop {
             return false;
         }
         tasks.add(task);
-        wake();
+        runHereIf(expectsLoneCall && wasBusyWithin(LINGER_NANOS), true);
         return true;
     }
 

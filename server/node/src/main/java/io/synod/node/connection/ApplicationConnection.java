@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The learner's end of one connection. It gives each channel a thread, and bounds what they take. Thread-safe. */
+/** The learner's end of one connection. It serves the channels, and bounds what they take. Thread-safe. */
 public final class ApplicationConnection implements Multiplexer.End, EndingWebSocket {
 
     private static final Logger log = Logger.of(ApplicationConnection.class);
@@ -155,12 +155,9 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         if (!sessions.tryAcquire()) {
             return false;
         }
-        all.threads().execute(() -> {
-            try {
-                serve(channel, () -> all.sessionOf(channel, handshake.caller()).run());
-            } finally {
-                sessions.release();
-            }
+        all.sessionOf(channel, handshake.caller()).start(why -> {
+            sessions.release();
+            close(channel, why);
         });
         return true;
     }
@@ -168,7 +165,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     @SuppressWarnings("ThreadPriorityCheck") // the yield only affects how many answers share a message
     private void answer(CallQueue.ReadyCall call) {
         Channel channel = call.channel();
-        serve(channel, () -> {
+        try {
             ChannelExchange exchange = ChannelExchange.read(channels, call, handshake);
             Caller caller = handshake.caller();
             if (caller != null && !caller.isValid()) {
@@ -185,21 +182,17 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
                 Thread.yield();
             }
             channels.sendQueued();
-        });
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
+            close(channel, e);
+        }
     }
 
-    private interface Work {
-        void run() throws IOException, InterruptedException;
-    }
-
-    private void serve(Channel channel, Work work) {
-        try {
-            work.run();
-        } catch (IOException | InterruptedException e) {
-            channel.close(e instanceof ProtocolException ? MALFORMED : SubscriptionEnd.Kind.FAILED.code(),
-                    StreamCalls.why(e));
-        } catch (RuntimeException | Error e) {
-            fail(e);
+    private void close(Channel channel, Throwable why) {
+        if (why instanceof IOException || why instanceof InterruptedException) {
+            channel.close(why instanceof ProtocolException ? MALFORMED : SubscriptionEnd.Kind.FAILED.code(),
+                    StreamCalls.why((Exception) why));
+        } else {
+            fail(why);
         }
     }
 

@@ -20,13 +20,17 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the channel of one session: it checks the application's entries, and passes them to the learner's relay. */
+/**
+ * Serves the channel of one session: it checks the application's entries, and passes them to the learner's relay. The
+ * thread that receives a message does that itself. The session has a thread only while it must wait for room.
+ */
 final class SessionChannel implements RelayedBlock.Gate {
 
     /** An application has given its values up by then, so a longer search of the log would serve nobody. */
@@ -41,6 +45,10 @@ final class SessionChannel implements RelayedBlock.Gate {
 
     /** The bytes that this channel has taken from the budget, which all sessions of the learner share. */
     private final AtomicLong takenBytes = new AtomicLong();
+    /** Counts the news of the channel. Whoever raises it from 0 serves them, and alone uses the next fields. */
+    private final AtomicInteger news = new AtomicInteger(1);
+    private @Nullable ByteBuffer held;
+    private long claim;
 
     SessionChannel(Channel channel, Rights rights, LearnerPart learner, int valueBytesMax, ByteBudget budget,
             Executor threads) {
@@ -52,37 +60,78 @@ final class SessionChannel implements RelayedBlock.Gate {
         this.threads = threads;
     }
 
-    /** Serves the channel until it ends, which this method tells by an exception unless it ends the channel itself. */
-    void run() throws IOException, InterruptedException {
-        SessionClaim claim = SessionMessages.readClaim(next());
-        try {
-            rights.requireWriter();
-        } catch (ProblemException e) {
-            report(new SessionReport(LogId.UNKNOWN, 0,
-                    List.of(new SessionReport.Denied(String.valueOf(e.getMessage())))));
-            return;
-        }
-        long number = learner.relays().claim(claim, this::onOutput);
-        try {
-            while (true) {
-                ByteBuffer message = next();
-                budget.take(message.remaining());
-                takenBytes.addAndGet(message.remaining());
-                Bytes entries = Bytes.wrap(message.array(), message.arrayOffset(), message.remaining());
-                RelayedBlock block = RelayedBlock.read(entries, valueBytesMax, this);
-                if (block == null) {
-                    throw new ProtocolException("a message has other entries than the values of one session");
-                }
-                learner.relays().submit(number, block);
+    /** @param onEnd is told once why the channel is served no more */
+    void start(Consumer<Throwable> onEnd) {
+        channel.listen(() -> {
+            if (news.getAndIncrement() == 0) {
+                serve(false, onEnd);
             }
-        } finally {
+        });
+        serve(false, onEnd);
+    }
+
+    private void serve(boolean mayWait, Consumer<Throwable> onEnd) {
+        try {
+            for (int seen = news.get(); seen > 0; seen = news.addAndGet(-seen)) {
+                for (held = held == null ? channel.poll() : held; held != null; held = channel.poll()) {
+                    if (!(claim == 0 ? open(held, mayWait) : submit(held, mayWait))) {
+                        threads.execute(() -> serve(true, onEnd));
+                        return;
+                    }
+                }
+            }
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
             free(Long.MAX_VALUE);
-            learner.relays().release(number);
+            onEnd.accept(e);
+            if (claim != 0) {
+                threads.execute(this::release);
+            }
         }
     }
 
-    private ByteBuffer next() throws IOException, InterruptedException {
-        return Objects.requireNonNull(channel.take(Long.MAX_VALUE));
+    private boolean open(ByteBuffer message, boolean mayWait) throws IOException, InterruptedException {
+        if (mayWait) {
+            SessionClaim asked = SessionMessages.readClaim(message);
+            try {
+                rights.requireWriter();
+                claim = learner.relays().claim(asked, this::onOutput);
+            } catch (ProblemException e) {
+                report(new SessionReport(LogId.UNKNOWN, 0,
+                        List.of(new SessionReport.Denied(String.valueOf(e.getMessage())))));
+            }
+        }
+        return mayWait;
+    }
+
+    /** Returns false, and has changed nothing, if the call would have to wait but may not. */
+    private boolean submit(ByteBuffer message, boolean mayWait) throws IOException, InterruptedException {
+        int bytes = message.remaining();
+        if (mayWait) {
+            budget.take(bytes);
+        } else if (!budget.tryTake(bytes)) {
+            return false;
+        }
+        takenBytes.addAndGet(bytes);
+        RelayedBlock block =
+                RelayedBlock.read(Bytes.wrap(message.array(), message.arrayOffset(), bytes), valueBytesMax, this);
+        if (block == null) {
+            throw new ProtocolException("a message has other entries than the values of one session");
+        }
+        if (mayWait) {
+            learner.relays().submit(claim, block);
+        } else if (!learner.relays().offer(claim, block)) {
+            free(bytes);
+            return false;
+        }
+        return true;
+    }
+
+    private void release() {
+        try {
+            learner.relays().release(claim);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void free(long bytes) {

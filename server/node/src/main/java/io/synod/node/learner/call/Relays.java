@@ -49,6 +49,11 @@ public final class Relays {
         run(() -> relay.submit(claim, block));
     }
 
+    /** Submits without waiting, and returns false if the loop has no room. */
+    public boolean offer(long claim, RelayedBlock block) {
+        return loop.execute((now, effects) -> relay.submit(claim, block));
+    }
+
     public void onReplayed(long claim, List<SessionReport.Event> events) throws InterruptedException {
         run(() -> relay.onReplayed(claim, events));
     }
