@@ -37,7 +37,9 @@ final class ConsumerErrors {
 
     /** Needs a cluster that works, and has dropped its second instance. */
     void refusals() {
-        Map.of("claim", "&owner=a", "renew", "EPOCH", "release", "&owner=a", "park", "EPOCH&position=1:0", "unpark",
+        // A renewal needs a leader only if it reports a failure, since learners keep the others in memory.
+        Map.of("claim", "&owner=a", "renew", "EPOCH&position=1:0&hung", "release", "&owner=a",
+                "park", "EPOCH&position=1:0", "unpark",
                 "EPOCH&position=1:0", "reset", "&from=latest", "delete", "", "skip", "&position=1:0", "retry", "",
                 "state", "").forEach((verb, rest) -> {
                     String claimed = call("claim", "name=" + verb + "&owner=a&leaseMillis=600000").join().body();
