@@ -75,8 +75,8 @@ public final class Log<T> {
      * of a heap below 768 MB.
      *
      * @return a future of the value's position. The library has to ask a learner for the position's
-     *     {@linkplain Position#index index}. If no learner answers in time, the index is reported as 0, and only the
-     *     {@linkplain Position#instance instance} is reliable. The future fails with a {@link RefusedException} if the
+     *     {@linkplain Position#index index}. If no learner answers in time, the position
+     *     {@linkplain Position#hasIndex has no index}. The future fails with a {@link RefusedException} if the
      *     value is certainly not in the log, and with an {@link UnknownOutcomeException} if the value may be in the
      *     log. Callbacks of the future run on a thread of this library, and should not block that thread
      */
@@ -204,7 +204,7 @@ public final class Log<T> {
     }
 
     static LogPosition placeOf(@Nullable Position position) {
-        return position == null ? LogPosition.NOWHERE : new LogPosition(position.instance(), position.index());
+        return position == null ? LogPosition.NOWHERE : position.place();
     }
 
     /**
@@ -279,7 +279,7 @@ public final class Log<T> {
             position.completeExceptionally(SynodException.of(failure));
         } else if (outcome instanceof ValueOutcome.Decided decided) {
             updates.seen().note(decided.log(), decided.instance());
-            position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(0, decided.index())));
+            position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(-1, decided.index())));
         }
     }
 
@@ -399,11 +399,16 @@ public final class Log<T> {
      * @throws IllegalArgumentException if the name exceeds a limit, which the message names
      * @throws UnknownOutcomeException if the erasure may have been made. Repeating it does no harm
      * @throws LogGoneException if the position belongs to a different log
-     * @throws SynodException if the token lacks the right, the position lies beyond the end of the log, the log is
-     *     below protocol level 4, no learner answers, or the thread is interrupted
+     * @throws SynodException if the token lacks the right, the position has no index or lies beyond the end of the log,
+     *     the log is below protocol level 4, no learner answers, or the thread is interrupted
      */
     public Erasure erase(String stream, Position upTo) {
         Objects.requireNonNull(upTo, "upTo is null; erase(stream) erases the whole stream");
+        if (!upTo.hasIndex()) {
+            // The start of the instance would spare the value, and its end could take later values for good.
+            throw new SynodException("nothing was erased, because the index of " + upTo + " is not known; read '"
+                    + stream + "' from that position, and erase up to the position of the value's entry");
+        }
         return erase(stream, upTo.logId(), placeOf(upTo));
     }
 

@@ -58,7 +58,7 @@ public final class LogStream<T> {
     /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
     ReadResult read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
         return ask(into -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
-                from == null ? "earliest" : from.instance() + ":" + from.index(), needsWhole, seen, into), entries);
+                from == null ? "earliest" : from.place().toString(), needsWhole, seen, into), entries);
     }
 
     ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
@@ -173,7 +173,7 @@ public final class LogStream<T> {
 
     /** Returns a reader that begins at a position, and waits for more values at the end of the log. */
     public LogReader<T> follow(Position from) {
-        return log.reader(from.logId(), from.instance() + ":" + from.index(), names);
+        return log.reader(from.logId(), from.place().toString(), names);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.synod;
 
 import io.synod.learner.output.ReadIndex;
 import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,14 +13,15 @@ import java.util.regex.Pattern;
  * @param log the id of the log, 16 hexadecimal digits
  * @param instance the number of the consensus instance, counted from 1. An instance is one slot of the log, and can
  *     hold several values
- * @param index the index among the values of that instance, counted from 0
+ * @param index the index among the values of that instance, counted from 0; -1 if it is {@linkplain #hasIndex unknown}
  */
 public record Position(String log, long instance, int index) {
 
-    private static final Pattern TEXT = Pattern.compile("([0-9a-f]{16})/(\\d{1,18}):(\\d{1,9})");
+    private static final int UNKNOWN = -1;
+    private static final Pattern TEXT = Pattern.compile("([0-9a-f]{16})/(\\d{1,18}):(\\d{1,9}|-)");
 
     public Position {
-        if (instance < 1 || index < 0) {
+        if (instance < 1 || index < UNKNOWN) {
             throw new IllegalArgumentException(
                     "no position: " + instance + ":" + index + "; instances count from 1, indexes from 0");
         }
@@ -37,9 +39,18 @@ public record Position(String log, long instance, int index) {
         return of(readIndex.logId(), readIndex.instance() + 1, 0);
     }
 
+    /**
+     * Returns false for the position of an append whose index no learner has reported in time. Its text ends in
+     * {@code :-}, and it is its own {@link #next}. Reads, conditions, moves and {@link #isBefore} take it for the start
+     * of its instance, so they miss no value. {@link Log#erase(String, Position)} refuses it.
+     */
+    public boolean hasIndex() {
+        return index != UNKNOWN;
+    }
+
     /** Returns the following position. A reader that has handled the value at this position continues there. */
     public Position next() {
-        return new Position(log, instance, index + 1);
+        return hasIndex() ? new Position(log, instance, index + 1) : this;
     }
 
     /**
@@ -51,7 +62,7 @@ public record Position(String log, long instance, int index) {
         if (!log.equals(other.log)) {
             throw new IllegalArgumentException(this + " and " + other + " are positions of two different logs");
         }
-        return instance < other.instance || instance == other.instance && index < other.index;
+        return place().isBefore(other.place());
     }
 
     /**
@@ -64,13 +75,19 @@ public record Position(String log, long instance, int index) {
         if (!matcher.matches()) {
             throw new IllegalArgumentException("'" + text + "' is no position, such as 0a0b0c0d0e0f1011/42:7");
         }
-        return new Position(matcher.group(1), Long.parseLong(matcher.group(2)), Integer.parseInt(matcher.group(3)));
+        return new Position(matcher.group(1), Long.parseLong(matcher.group(2)),
+                matcher.group(3).equals("-") ? UNKNOWN : Integer.parseInt(matcher.group(3)));
     }
 
     /** Returns the position as text, such as {@code 0a0b0c0d0e0f1011/42:7}. */
     @Override
     public String toString() {
-        return log + "/" + instance + ":" + index;
+        return log + "/" + instance + ":" + (hasIndex() ? Integer.toString(index) : "-");
+    }
+
+    /** Returns the earliest place that this position can mean. */
+    LogPosition place() {
+        return new LogPosition(instance, hasIndex() ? index : 0);
     }
 
     LogId logId() {

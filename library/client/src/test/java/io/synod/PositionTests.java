@@ -18,4 +18,15 @@ class PositionTests {
         assertThatThrownBy(() -> position.isBefore(new Position("ffffffffffffffff", 42, 7)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void anUnknownIndexStaysUnknownAndIsOrderedAsTheStartOfItsInstance() {
+        Position unknown = new Position("0a0b0c0d0e0f1011", 42, -1);
+        Position start = new Position(unknown.log(), 42, 0);
+
+        assertThat(Position.parse(unknown.toString()).next().hasIndex()).isFalse();
+        assertThat(unknown.isBefore(start) || start.isBefore(unknown)).isFalse();
+        assertThat(unknown.isBefore(start.next())).isTrue();
+        assertThatThrownBy(() -> new Position(unknown.log(), 42, -2)).isInstanceOf(IllegalArgumentException.class);
+    }
 }

@@ -231,9 +231,8 @@ public final class LocalApplication implements Application, AutoCloseable {
     }
 
     static Outcome acknowledgedAt(Position at) {
-        // The library also reports the index 0 when no learner has told it the index in time.
         return Outcome.acknowledged(at.log(),
-                new Place(at.instance(), at.index() == 0 ? Place.INDEX_UNKNOWN : at.index()));
+                new Place(at.instance(), at.hasIndex() ? at.index() : Place.INDEX_UNKNOWN));
     }
 
     /** A history that does not pass for whole claims nothing about the log before its first value. */
