@@ -16,10 +16,11 @@ public record History<T>(List<String> streams, List<StreamEntry<T>> entries, Pos
     /**
      * Returns whether a value of these streams is erased in the part of the log that was read, also by the erasure of
      * another stream that had the value. False is certain. A learner of Synod 0.4.0 makes the answer true as soon as
-     * the log has any erasure.
+     * the log has any erasure. A history that you make with the {@code next} or the {@code entries} of one that was
+     * read keeps the answer, so you can copy, filter or convert the entries.
      */
     public boolean hasErased() {
-        return entries instanceof ErasedEntries || entries.stream().anyMatch(StreamEntry::isErased);
+        return ErasureMarks.has(this) || entries.stream().anyMatch(StreamEntry::isErased);
     }
 
     /** Returns the values without their positions, times, streams and headers. Erased values are left out. */

@@ -74,9 +74,12 @@ public final class LogStream<T> {
     History<T> historyOf(Collection<StreamEntry<byte[]>> entries, ReadResult end, boolean hasMetErased) {
         List<StreamEntry<T>> decoded = new ArrayList<>(entries.size());
         entries.forEach(entry -> decoded.add(decoded(entry)));
-        List<StreamEntry<T>> all = Collections.unmodifiableList(decoded);
-        return new History<>(names, end.hasOmittedErased() || hasMetErased ? new ErasedEntries<>(all) : all,
+        History<T> history = new History<>(names, Collections.unmodifiableList(decoded),
                 Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
+        if (end.hasOmittedErased() || hasMetErased) {
+            ErasureMarks.add(history);
+        }
+        return history;
     }
 
     /**
