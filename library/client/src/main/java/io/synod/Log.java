@@ -483,13 +483,13 @@ public final class Log<T> {
         return new LogReader<>(feed, codec, hasErased);
     }
 
-    /** Returns a reader that begins at the given position. */
-    public LogReader<T> read(Position from) {
+    /** Returns a reader that begins at a position, and waits for more values at the end of the log. */
+    public LogReader<T> follow(Position from) {
         return stream().follow(from);
     }
 
-    /** Returns a reader that begins at the earliest value that is retained. */
-    public LogReader<T> readAll() {
+    /** Returns a reader that begins at the earliest retained value, and waits for more values at the end of the log. */
+    public LogReader<T> followAll() {
         return new LogReader<>(LogFeed.at(learners, "earliest"), codec, hasErased);
     }
 
@@ -498,12 +498,27 @@ public final class Log<T> {
      * where the log ends. If too few acceptors answer within 15 seconds, the starting point is chosen at the first read
      * instead: the reader begins at the end of the log as its learner knows it at that moment.
      */
-    public LogReader<T> readNew() {
+    public LogReader<T> followNew() {
         appender.submitAll();
         try {
-            return read(Position.after(readIndexes.askShared().join()));
+            return follow(Position.after(readIndexes.askShared().join()));
         } catch (CompletionException ignored) {
             return new LogReader<>(LogFeed.at(learners, "latest"), codec, hasErased);
         }
+    }
+
+    /** The former name of {@link #follow}. Unlike {@link LogStream#read()}, the reader never ends. */
+    public LogReader<T> read(Position from) {
+        return follow(from);
+    }
+
+    /** The former name of {@link #followAll}. Unlike {@link LogStream#read()}, the reader never ends. */
+    public LogReader<T> readAll() {
+        return followAll();
+    }
+
+    /** The former name of {@link #followNew}. Unlike {@link LogStream#read()}, the reader never ends. */
+    public LogReader<T> readNew() {
+        return followNew();
     }
 }
