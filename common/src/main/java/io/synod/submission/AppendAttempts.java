@@ -5,7 +5,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.FencedMoves;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.role.Deterministic;
 import io.synod.submission.outcome.AppendOutcome;
@@ -132,7 +132,7 @@ final class AppendAttempts {
             AtomicAppend.Move move = append.moves().get(i);
             long fence = findings.fences().get(i);
             LogPosition found = findings.consumers().get(i);
-            LogPosition actual = found.equals(FencedMoves.stamp(fence, move.from())) ? move.from() : found;
+            LogPosition actual = found.equals(PseudoConsumers.stamp(fence, move.from())) ? move.from() : found;
             boolean isFenced = fence != move.fromEpoch();
             if (isFenced || !actual.equals(move.from())) {
                 conflicts.add(new AppendOutcome.Conflict(true, move.consumer(), move.from(), actual, isFenced));
@@ -159,12 +159,11 @@ final class AppendAttempts {
             }
             conditions.add(new AtomicAppend.Condition(condition.stream(), finding.position()));
         }
-        long added = FencedMoves.encode(append.moves()).stream()
+        long added = PseudoConsumers.encode(append.moves()).stream()
                 .mapToLong(move -> (move.to().isNowhere() ? 0 : 1) - (move.from().isNowhere() ? 0 : 1)).sum();
         if (findings.consumerCount() + added > StreamLimits.CONSUMERS_MAX) {
             end(attempt, new Impossible(Obstacle.TOO_MANY_CONSUMERS,
-                    "the log has " + findings.consumerCount() + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
-                            + "; 'synod consumers delete' makes room"));
+                    PseudoConsumers.whyNoRoom(findings.consumerCount())));
         } else if (nowNanos.getAsLong() - attempt.endNanos > 0) {
             end(attempt, new Impossible(Obstacle.UNAVAILABLE,
                     conditions.isEmpty() ? "a consumer was claimed or moved before each attempt until the deadline"

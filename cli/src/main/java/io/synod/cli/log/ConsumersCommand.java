@@ -108,7 +108,7 @@ public final class ConsumersCommand implements Callable<Integer> {
         if (format == OutputFormat.JSON) {
             out.println(ControlCharacters.escapeJson(answer.body().toString()));
         } else if (action == Action.LIST) {
-            ConsumerPrinter.list(answer.as(ConsumerList.class).consumers(), out);
+            ConsumerPrinter.list(answer.as(ConsumerList.class).shown(), out);
         } else {
             ConsumerPrinter.show(answer.as(ConsumerOwnership.class), out);
         }

@@ -8,6 +8,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -92,7 +93,7 @@ public final class ImportCommand implements Callable<Integer> {
         String given = name;
         if (given != null) {
             var _ = StreamClient.withinLimits(() -> StreamLimits.name("import", given));
-            var _ = StreamClient.withinLimits(() -> StreamLimits.name("consumer", ImportRecord.consumerOfName(given)));
+            var _ = StreamClient.withinLimits(() -> StreamLimits.name("consumer", PseudoConsumers.ofImportName(given)));
             return given;
         }
         if (regular == null) {

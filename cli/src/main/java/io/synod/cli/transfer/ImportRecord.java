@@ -1,11 +1,10 @@
 package io.synod.cli.transfer;
 
-import io.synod.learner.session.ConsumerPosition;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.PseudoConsumers;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The consumers in which a log keeps the progress of one import. Each holds a number as the index of a position in
@@ -15,16 +14,12 @@ import java.util.Locale;
 final class ImportRecord {
 
     private final int id;
-    private final String count;
-    private final String checksum;
+    private final List<String> consumers;
 
     /** @param id 0 or more */
     ImportRecord(int id) {
         this.id = id;
-        // Names of one length give every import the same overhead.
-        String prefix = String.format(Locale.ROOT, "%s%010d/", ConsumerPosition.OF_IMPORTS, id);
-        this.count = prefix + "count";
-        this.checksum = prefix + "sum";
+        this.consumers = PseudoConsumers.ofImport(id);
     }
 
     /**
@@ -37,18 +32,13 @@ final class ImportRecord {
         return new ImportRecord(ImportProgress.NONE.after(List.of(Bytes.ofUtf8(givenName))).after(first).checksum());
     }
 
-    /** Returns the consumer that holds the {@link #id} of the import with this name. */
-    static String consumerOfName(String name) {
-        return ConsumerPosition.OF_IMPORTS + "name/" + name;
-    }
-
-    /** Returns the position that stands for this record at the {@link #consumerOfName}. */
+    /** Returns the position that stands for this record at {@link PseudoConsumers#ofImportName}. */
     LogPosition id() {
         return holding(id);
     }
 
     List<String> consumers() {
-        return List.of(count, checksum);
+        return consumers;
     }
 
     /** Returns the progress that the positions of the {@link #consumers} stand for. */
@@ -60,9 +50,11 @@ final class ImportRecord {
     AtomicAppend appendOf(ImportInput.Step step) {
         boolean isFirst = step.before().values() == 0;
         return new AtomicAppend(false, step.values(), List.of(
-                new AtomicAppend.Move(count, isFirst ? LogPosition.NOWHERE : holding(step.before().values()),
+                new AtomicAppend.Move(consumers.getFirst(),
+                        isFirst ? LogPosition.NOWHERE : holding(step.before().values()),
                         holding(step.after().values())),
-                new AtomicAppend.Move(checksum, isFirst ? LogPosition.NOWHERE : holding(step.before().checksum()),
+                new AtomicAppend.Move(consumers.getLast(),
+                        isFirst ? LogPosition.NOWHERE : holding(step.before().checksum()),
                         holding(step.after().checksum()))),
                 List.of());
     }

@@ -7,6 +7,7 @@ import io.synod.cli.transfer.ImportInput.Step;
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayDeque;
@@ -92,7 +93,7 @@ final class Importer {
     }
 
     private void claim(String name) throws InterruptedException {
-        String consumer = ImportRecord.consumerOfName(name);
+        String consumer = PseudoConsumers.ofImportName(name);
         for (int attempt = 1;; attempt++) {
             LogPosition known = target.positionsOf(List.of(consumer)).getFirst();
             if (known.equals(record.id())) {

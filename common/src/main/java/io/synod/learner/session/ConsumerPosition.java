@@ -9,8 +9,4 @@ import io.synod.protocol.LogPosition;
  * @param movedMillis the timestamp of the instance that last changed the consumer's position, in milliseconds since
  *     1970; 0 if that instance had no timestamp
  */
-public record ConsumerPosition(String name, LogPosition position, long movedMillis) {
-
-    /** The name prefix of the consumers in which {@code synod import} keeps its progress. */
-    public static final String OF_IMPORTS = "synod-import/";
-}
+public record ConsumerPosition(String name, LogPosition position, long movedMillis) {}

@@ -50,11 +50,6 @@ public record ConsumerState(String name, LogPosition position, long movedMillis,
         return new Ownership(LogPosition.NOWHERE).view(name, 0);
     }
 
-    /** Returns whether the position only holds a number of an import. Such a consumer reads nothing, and never lags. */
-    public boolean isOfImport() {
-        return name.startsWith(ConsumerPosition.OF_IMPORTS);
-    }
-
     /** Returns whether the consumer counts against the log's limit, and is listed. */
     public boolean exists() {
         return fence != 0 || !position.isNowhere();

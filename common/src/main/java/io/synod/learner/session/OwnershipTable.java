@@ -3,7 +3,7 @@ package io.synod.learner.session;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerCommand;
-import io.synod.protocol.stream.FencedMoves;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -202,7 +202,7 @@ public final class OwnershipTable {
 
     /** An epoch is at least the log's time, so a restore gives no epoch again that the lost part of the log had. */
     private void raiseEpoch(Ownership entry, long millis) {
-        entry.epoch = Math.max(Math.max(entry.epoch, floor) + 1, Math.min(millis, FencedMoves.EPOCH_MAX / 2));
+        entry.epoch = Math.max(Math.max(entry.epoch, floor) + 1, Math.min(millis, PseudoConsumers.EPOCH_MAX / 2));
         entry.revision++;
         entry.awaitsReset = false;
     }

@@ -7,8 +7,8 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.FencedMoves;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -89,7 +89,7 @@ public final class StreamTable {
         return ends;
     }
 
-    /** Returns the consumers as protocol level 4 has them: an owned one has a {@linkplain FencedMoves stamp}. */
+    /** Returns the consumers as protocol level 4 has them: an owned one has a {@linkplain PseudoConsumers stamp}. */
     public Collection<ConsumerPosition> consumers() {
         return consumers.values();
     }
@@ -159,7 +159,7 @@ public final class StreamTable {
             return false;
         }
         int count = consumers.size();
-        for (AtomicAppend.Move move : FencedMoves.encode(append.moves())) {
+        for (AtomicAppend.Move move : PseudoConsumers.encode(append.moves())) {
             if (!positionOf(move.consumer()).equals(move.from())) {
                 return false;
             }
@@ -173,7 +173,7 @@ public final class StreamTable {
         for (AtomicAppend.Move move : append.moves()) {
             ConsumerPosition before = consumers.get(move.consumer());
             boolean onlyFences = move.fromEpoch() != move.toEpoch() && move.from().equals(move.to());
-            move(new ConsumerPosition(move.consumer(), FencedMoves.stamp(move.toEpoch(), move.to()),
+            move(new ConsumerPosition(move.consumer(), PseudoConsumers.stamp(move.toEpoch(), move.to()),
                     before != null && onlyFences ? before.movedMillis() : millis));
         }
         if (level >= Levels.OWNERSHIP) {

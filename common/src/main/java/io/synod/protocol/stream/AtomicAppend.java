@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the mark of a {@link LabeledValue}, with kind 3;
  *   <li>the flag {@code hasKey} (1 byte);
  *   <li>the number of values (2 bytes), then each value as a length (4 bytes) and a labeled value;
- *   <li>the number of moves (1 byte), then each move as a name and two places (see {@link FencedMoves});
+ *   <li>the number of moves (1 byte), then each move as a name and two places (see {@link PseudoConsumers});
  *   <li>the number of conditions (1 byte), then each condition as a name and a place.
  * </ol>
  *
@@ -59,7 +59,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
         /** @throws IllegalArgumentException if an epoch is out of range */
         public Move {
-            if (Math.min(fromEpoch, toEpoch) < 0 || Math.max(fromEpoch, toEpoch) > FencedMoves.EPOCH_MAX) {
+            if (Math.min(fromEpoch, toEpoch) < 0 || Math.max(fromEpoch, toEpoch) > PseudoConsumers.EPOCH_MAX) {
                 throw new IllegalArgumentException("an epoch must be the number that a claim has given");
             }
         }
@@ -92,7 +92,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
     public static AtomicAppend of(boolean hasKey, List<Value> values, List<Move> moves, List<Condition> conditions) {
         StreamLimits.requireAtMost(values.size(), StreamLimits.VALUES_AN_APPEND_MAX, "an append", "values");
         StreamLimits.requireAtMost(moves.size(), StreamLimits.MOVES_MAX, "an append", "moves of consumers");
-        StreamLimits.requireAtMost(FencedMoves.encode(moves).size(), StreamLimits.MOVES_MAX, "an append",
+        StreamLimits.requireAtMost(PseudoConsumers.encode(moves).size(), StreamLimits.MOVES_MAX, "an append",
                 "moves, of which one with an epoch counts twice");
         StreamLimits.requireAtMost(conditions.size(), StreamLimits.CONDITIONS_MAX, "an append", "conditions");
         moves.forEach(move -> StreamLimits.name("consumer", move.consumer));
@@ -168,7 +168,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
 
     /** Encodes the append as the single value that is submitted. */
     public Bytes toBytes() {
-        List<Move> plain = FencedMoves.encode(moves);
+        List<Move> plain = PseudoConsumers.encode(moves);
         List<Bytes> consumers = new ArrayList<>(plain.size());
         plain.forEach(move -> consumers.add(Bytes.ofUtf8(move.consumer)));
         List<Bytes> streams = new ArrayList<>(conditions.size());
@@ -240,7 +240,7 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
                 conditions.add(new Condition(readName(in), readPlace(in)));
             }
             return in.hasRemaining() || movesOneTwice(moves) ? null
-                    : new AtomicAppend(hasKey, values, FencedMoves.decode(moves), conditions);
+                    : new AtomicAppend(hasKey, values, PseudoConsumers.decode(moves), conditions);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to the ownership of a consumer. A learner submits it as the {@linkplain FencedMoves notes} of an append. It
- * takes effect if that append succeeds at protocol level 5, and its own condition holds.
+ * A change to the ownership of a consumer. A learner submits it as the {@linkplain PseudoConsumers notes} of an append.
+ * It takes effect if that append succeeds at protocol level 5, and its own condition holds.
  */
 public record ConsumerCommand(String consumer, Change change) {
 
@@ -75,7 +75,7 @@ public record ConsumerCommand(String consumer, Change change) {
         String data = Base64.getEncoder().encodeToString(Arrays.copyOf(out.array(), out.position()));
         List<AtomicAppend.Move> all = new ArrayList<>(moves);
         for (int at = 0; at < data.length(); at += NOTE_CHARS) {
-            all.add(FencedMoves.note(NOTE_OF_COMMAND, at / NOTE_CHARS,
+            all.add(PseudoConsumers.note(NOTE_OF_COMMAND, at / NOTE_CHARS,
                     data.substring(at, Math.min(data.length(), at + NOTE_CHARS))));
         }
         return new AtomicAppend(false, List.of(), all, List.of());
@@ -92,7 +92,7 @@ public record ConsumerCommand(String consumer, Change change) {
     public static @Nullable ConsumerCommand in(AtomicAppend append) {
         StringBuilder data = new StringBuilder();
         for (AtomicAppend.Move move : append.moves()) {
-            data.append(Objects.requireNonNullElse(FencedMoves.dataOf(move, NOTE_OF_COMMAND), ""));
+            data.append(Objects.requireNonNullElse(PseudoConsumers.dataOf(move, NOTE_OF_COMMAND), ""));
         }
         if (data.isEmpty()) {
             return null;

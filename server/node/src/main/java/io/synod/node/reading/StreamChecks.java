@@ -23,7 +23,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.FencedMoves;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.StreamCalls;
@@ -160,7 +160,7 @@ public final class StreamChecks {
 
     private static LogPosition found(AtomicAppend.Move move, ConsumerState consumer) {
         boolean lacksOnlyTheEpoch = !move.hasEpoch() && !isQuestion(move) && consumer.position().equals(move.from());
-        return FencedMoves.stamp(lacksOnlyTheEpoch ? fenceAgainst(move, consumer) : 0, consumer.position());
+        return PseudoConsumers.stamp(lacksOnlyTheEpoch ? fenceAgainst(move, consumer) : 0, consumer.position());
     }
 
     /** A new owner may have come since a move backwards failed. The next attempt ends that owner's epoch (rule W5). */

@@ -16,6 +16,7 @@ import io.synod.node.policy.ownership.ConsumerCall;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.retention.Retention;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
@@ -162,7 +163,7 @@ public final class Consumers {
         LogPosition position =
                 consumer.position().isNowhere() ? LogPosition.atStartOf(kept) : consumer.position();
         String movedAt = timeOf(consumer.movedMillis());
-        if (consumer.isOfImport()) {
+        if (PseudoConsumers.isHidden(consumer.name())) {
             return new ConsumerStatus(consumer.name(), position.toString(), movedAt, 0, 0L, true, 0, null, null, null,
                     null, ConsumerStatus.State.UNOWNED);
         }

@@ -88,7 +88,7 @@ public final class LogSummaries {
     private void count() {
         long startNanos = System.nanoTime();
         try {
-            List<ConsumerStatus> all = consumers.list().consumers();
+            List<ConsumerStatus> all = consumers.list().shown();
             long millis = LogSearch.millisFrom(log, log.first());
             Comparator<ConsumerStatus> urgency = Comparator.comparingInt(ConsumerHealth::urgency)
                     .thenComparingDouble(ConsumerStatus::retentionUsed)

@@ -4,6 +4,7 @@ import io.synod.learner.session.ConsumerState;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerCommand;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
 
@@ -47,9 +48,7 @@ public interface ConsumerCall {
         }
 
         Step noRoom() {
-            return new Refuse(Refusal.TOO_MANY_CONSUMERS, "the log has " + consumerCount
-                    + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
-                    + "; 'synod consumers delete' makes room");
+            return new Refuse(Refusal.TOO_MANY_CONSUMERS, PseudoConsumers.whyNoRoom(consumerCount));
         }
     }
 

@@ -22,8 +22,8 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.AtomicAppend.Move;
 import io.synod.protocol.stream.ConsumerCommand;
 import io.synod.protocol.stream.ConsumerFault;
-import io.synod.protocol.stream.FencedMoves;
 import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ class OwnershipBytesTests {
 
     @Test
     void aFencedMoveIsAMoveBetweenStampsAndANote() {
-        assertThat(FencedMoves.encode(List.of(new Move("c", at(1), at(2), 7, 8)))).containsExactly(
+        assertThat(PseudoConsumers.encode(List.of(new Move("c", at(1), at(2), 7, 8)))).containsExactly(
                 new Move("c", new LogPosition(4340773188179754040L, 1515245641),
                         new LogPosition(2849337996689412425L, 1123457535)),
                 note(1, "AAAAAAAAAAcAAAAAAAAAAQAAAAAAAAAAAAAACAAAAAAAAAACAAAAAA=="));
@@ -153,7 +153,7 @@ class OwnershipBytesTests {
         for (int round = 0; round < 2_000; round++) {
             made.add(someAppend(random));
             AtomicAppend chosen = random.nextInt(5) == 0 ? made.get(random.nextInt(made.size())) : made.getLast();
-            Move[] plain = FencedMoves.encode(chosen.moves()).stream()
+            Move[] plain = PseudoConsumers.encode(chosen.moves()).stream()
                     .map(move -> random.nextInt(8) == 0 ? damaged(move, random) : move).toArray(Move[]::new);
             AtomicAppend read = Objects.requireNonNull(AtomicAppend.read(appendOf(plain).toBytes()));
             assertThat(read.toBytes()).isEqualTo(appendOf(plain).toBytes());

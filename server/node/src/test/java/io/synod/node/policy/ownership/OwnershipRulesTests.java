@@ -17,7 +17,7 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.AtomicAppend.Move;
 import io.synod.protocol.stream.ConsumerCommand;
 import io.synod.protocol.stream.ConsumerFault;
-import io.synod.protocol.stream.FencedMoves;
+import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +45,7 @@ class OwnershipRulesTests {
     @Test
     void w1AnAbsurdTimeLeavesRoomForFurtherEpochs() {
         log.millis = Long.MAX_VALUE / 2;
-        assertThat(log.claim("a")).isEqualTo(FencedMoves.EPOCH_MAX / 2 + 1);
+        assertThat(log.claim("a")).isEqualTo(PseudoConsumers.EPOCH_MAX / 2 + 1);
     }
 
     @Test

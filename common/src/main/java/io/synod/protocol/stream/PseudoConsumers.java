@@ -8,15 +8,20 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes moves that have epochs as plain moves, which protocol level 4 judges with the same verdict (rule W2). The log
+ * Knows all that poses as a consumer because protocol level 4 has no other place for it: epochs and the progress of
+ * imports.
+ *
+ * <p>Moves that have epochs are written as plain moves, which level 4 judges with the same verdict (rule W2). The log
  * holds a <i>stamp</i> in place of an owned consumer's position, and only the owner's epoch leads to that stamp. A
  * <i>note</i> follows such a move, and has its epochs and positions. A note is a move from nowhere to nowhere, whose
  * name has the data and begins with a control character. So it changes nothing, and names no user's consumer.
  */
-public final class FencedMoves {
+public final class PseudoConsumers {
 
     /** The highest epoch. Every epoch is exact as a number of JavaScript. */
     public static final long EPOCH_MAX = (1L << 53) - 1;
@@ -25,8 +30,33 @@ public final class FencedMoves {
     private static final long STAMPS_FROM = 1L << 61;
     private static final int SIDE_BYTES = Long.BYTES + LogPosition.BYTES;
     private static final char NOTE_OF_MOVE = 1;
+    private static final String IMPORTS = "synod-import/";
+    private static final Pattern OF_IMPORT = Pattern.compile(IMPORTS + "(?s:name/.*|\\d{10}/(count|sum))");
 
-    private FencedMoves() {}
+    private PseudoConsumers() {}
+
+    /** Returns the consumer that holds the id of the import with a name. */
+    public static String ofImportName(String name) {
+        return IMPORTS + "name/" + name;
+    }
+
+    /** Returns the two consumers that hold the count and the checksum of an import's values. */
+    public static List<String> ofImport(int id) {
+        // Names of one length give every import the same overhead.
+        String prefix = String.format(Locale.ROOT, "%s%010d/", IMPORTS, id);
+        return List.of(prefix + "count", prefix + "sum");
+    }
+
+    /** Returns whether a consumer only holds a number. It never lags, and no report or table shows it. */
+    public static boolean isHidden(String consumer) {
+        return OF_IMPORT.matcher(consumer).matches();
+    }
+
+    /** Explains that the log has too many consumers, of which a table may show only a few. */
+    public static String whyNoRoom(int consumerCount) {
+        return "the log has " + consumerCount + " consumers, and may have " + StreamLimits.CONSUMERS_MAX
+                + "; 'synod consumers delete' makes room. Only '--format json' lists those of imports";
+    }
 
     /** Returns what the log holds for a position under an epoch. That is the position itself for the epoch 0. */
     public static LogPosition stamp(long epoch, LogPosition position) {
