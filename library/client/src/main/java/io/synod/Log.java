@@ -74,8 +74,8 @@ public final class Log<T> {
      * of a heap below 768 MB.
      *
      * @return a future of the value's position. The library has to ask a learner for the position's
-     *     {@linkplain Position#index index}. If no learner answers in time, the index is reported as 0, and only the
-     *     {@linkplain Position#instance instance} is reliable. The future fails with a {@link RefusedException} if the
+     *     {@linkplain Position#index index}. If no learner answers in time, the position
+     *     {@linkplain Position#hasIndex has no index}. The future fails with a {@link RefusedException} if the
      *     value is certainly not in the log, and with an {@link UnknownOutcomeException} if the value may be in the
      *     log. Callbacks of the future run on a thread of this library, and should not block that thread
      */
@@ -203,7 +203,7 @@ public final class Log<T> {
     }
 
     static LogPosition placeOf(@Nullable Position position) {
-        return position == null ? LogPosition.NOWHERE : new LogPosition(position.instance(), position.index());
+        return position == null ? LogPosition.NOWHERE : position.place();
     }
 
     /**
@@ -278,7 +278,7 @@ public final class Log<T> {
             position.completeExceptionally(SynodException.of(failure));
         } else if (outcome instanceof ValueOutcome.Decided decided) {
             updates.seen().note(decided.log(), decided.instance());
-            position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(0, decided.index())));
+            position.complete(new Position(nameOf(decided.log()), decided.instance(), Math.max(-1, decided.index())));
         }
     }
 
@@ -398,11 +398,16 @@ public final class Log<T> {
      * @throws IllegalArgumentException if the name exceeds a limit, which the message names
      * @throws UnknownOutcomeException if the erasure may have been made. Repeating it does no harm
      * @throws LogGoneException if the position belongs to a different log
-     * @throws SynodException if the token lacks the right, the position lies beyond the end of the log, the log is
-     *     below protocol level 4, no learner answers, or the thread is interrupted
+     * @throws SynodException if the token lacks the right, the position has no index or lies beyond the end of the log,
+     *     the log is below protocol level 4, no learner answers, or the thread is interrupted
      */
     public Erasure erase(String stream, Position upTo) {
         Objects.requireNonNull(upTo, "upTo is null; erase(stream) erases the whole stream");
+        if (!upTo.hasIndex()) {
+            // The start of the instance would spare the value, and its end could take later values for good.
+            throw new SynodException("nothing was erased, because the index of " + upTo + " is not known; read '"
+                    + stream + "' from that position, and erase up to the position of the value's entry");
+        }
         return erase(stream, upTo.logId(), placeOf(upTo));
     }
 
@@ -477,13 +482,13 @@ public final class Log<T> {
         return new LogReader<>(feed, codec, hasErased);
     }
 
-    /** Returns a reader that begins at the given position. */
-    public LogReader<T> read(Position from) {
+    /** Returns a reader that begins at a position, and waits for more values at the end of the log. */
+    public LogReader<T> follow(Position from) {
         return stream().follow(from);
     }
 
-    /** Returns a reader that begins at the earliest value that is retained. */
-    public LogReader<T> readAll() {
+    /** Returns a reader that begins at the earliest retained value, and waits for more values at the end of the log. */
+    public LogReader<T> followAll() {
         return new LogReader<>(LogFeed.at(learners, "earliest"), codec, hasErased);
     }
 
@@ -492,12 +497,27 @@ public final class Log<T> {
      * where the log ends. If too few acceptors answer within 15 seconds, the starting point is chosen at the first read
      * instead: the reader begins at the end of the log as its learner knows it at that moment.
      */
-    public LogReader<T> readNew() {
+    public LogReader<T> followNew() {
         appender.submitAll();
         try {
-            return read(Position.after(readIndexes.askShared().join()));
+            return follow(Position.after(readIndexes.askShared().join()));
         } catch (CompletionException ignored) {
             return new LogReader<>(LogFeed.at(learners, "latest"), codec, hasErased);
         }
+    }
+
+    /** The former name of {@link #follow}. Unlike {@link LogStream#read()}, the reader never ends. */
+    public LogReader<T> read(Position from) {
+        return follow(from);
+    }
+
+    /** The former name of {@link #followAll}. Unlike {@link LogStream#read()}, the reader never ends. */
+    public LogReader<T> readAll() {
+        return followAll();
+    }
+
+    /** The former name of {@link #followNew}. Unlike {@link LogStream#read()}, the reader never ends. */
+    public LogReader<T> readNew() {
+        return followNew();
     }
 }

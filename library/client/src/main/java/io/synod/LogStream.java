@@ -59,7 +59,7 @@ public final class LogStream<T> {
     /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
     ReadResult read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
         return ask(into -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
-                from == null ? ReadStart.Edge.EARLIEST : new ReadStart.At(Log.placeOf(from)), needsWhole, seen, into),
+                from == null ? ReadStart.Edge.EARLIEST : new ReadStart.At(from.place()), needsWhole, seen, into),
                 entries);
     }
 
@@ -76,9 +76,12 @@ public final class LogStream<T> {
     History<T> historyOf(Collection<StreamEntry<byte[]>> entries, ReadResult end, boolean hasMetErased) {
         List<StreamEntry<T>> decoded = new ArrayList<>(entries.size());
         entries.forEach(entry -> decoded.add(decoded(entry)));
-        List<StreamEntry<T>> all = Collections.unmodifiableList(decoded);
-        return new History<>(names, end.hasOmittedErased() || hasMetErased ? new ErasedEntries<>(all) : all,
+        History<T> history = new History<>(names, Collections.unmodifiableList(decoded),
                 Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
+        if (end.hasOmittedErased() || hasMetErased) {
+            ErasureMarks.add(history);
+        }
+        return history;
     }
 
     /**
@@ -175,7 +178,7 @@ public final class LogStream<T> {
 
     /** Returns a reader that begins at a position, and waits for more values at the end of the log. */
     public LogReader<T> follow(Position from) {
-        return log.reader(from.logId(), from.instance() + ":" + from.index(), names);
+        return log.reader(from.logId(), from.place().toString(), names);
     }
 
     /**
