@@ -57,7 +57,8 @@ open module synod.common {
     exports io.synod.runtime.peer to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.runtime.setup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.runtime.storage to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.runtime.thread to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.runtime.thread to synod.client, synod.embedded, synod.node,
+            synod.spring.boot.starter, synod.storage;
     exports io.synod.runtime.transport to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.submission to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.submission.concurrent to synod.client, synod.embedded, synod.node,

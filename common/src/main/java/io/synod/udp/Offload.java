@@ -1,6 +1,7 @@
 package io.synod.udp;
 
-import io.synod.runtime.thread.Threads;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -27,7 +28,7 @@ final class Offload {
     private static final int EXCEPTED_MAX = 64;
 
     private final InetSocketAddress local;
-    private final Thread linking = Thread.ofPlatform().daemon().name("paxos-offload").unstarted(this::link);
+    private @Nullable ScheduledThread linking;
 
     /**
      * The destinations for which sending several datagrams in one call has failed, for example because their route has
@@ -51,7 +52,7 @@ final class Offload {
         this.local = local;
         String obstacle = wanted ? obstacle() : "offload is turned off, or datagrams are too large to gain from it";
         if (obstacle == null) {
-            linking.start();
+            linking = Scheduler.SYSTEM.start("paxos-offload", this::link);
         } else {
             path = "NIO (" + obstacle + ")";
         }
@@ -166,6 +167,8 @@ final class Offload {
                 open.close();
             }
         }
-        Threads.awaitEnd(linking);
+        if (linking != null) {
+            linking.awaitEnd();
+        }
     }
 }

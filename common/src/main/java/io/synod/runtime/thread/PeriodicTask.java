@@ -3,48 +3,53 @@ package io.synod.runtime.thread;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats a task on a daemon thread of its own, until it is closed. Thread-safe. */
+/** Repeats a task until it is closed. The task may block, which delays only its own next run. Thread-safe. */
 public final class PeriodicTask implements AutoCloseable {
 
-    private final String threadName;
+    private final String name;
     private final Scheduler scheduler;
     private @Nullable ScheduledThread thread;
     private volatile boolean closed;
 
-    public PeriodicTask(String threadName) {
-        this(threadName, Scheduler.SYSTEM);
+    /** Only the steps use this field and the next. */
+    private boolean hasBegun;
+    private long dueNanos;
+
+    public PeriodicTask(String name) {
+        this(name, Scheduler.SYSTEM);
     }
 
-    public PeriodicTask(String threadName, Scheduler scheduler) {
-        this.threadName = threadName;
+    public PeriodicTask(String name, Scheduler scheduler) {
+        this.name = name;
         this.scheduler = scheduler;
     }
 
     /**
-     * Starts the thread, unless it is already running or this object is closed.
+     * Starts the task, unless it is already running or this object is closed.
      *
-     * @param first how long the thread waits before the first run
-     * @param between how long the thread waits after each run
+     * @param first the time before the first run
+     * @param between the time after each run
      */
     public synchronized void start(Runnable task, Duration first, Duration between) {
         if (thread == null && !closed) {
-            thread = scheduler.start(threadName, () -> repeat(task, first, between));
+            thread = scheduler.newTask(name, () -> step(task, first, between));
+            thread.start();
         }
     }
 
-    private void repeat(Runnable task, Duration first, Duration between) {
-        try {
-            scheduler.sleep(first);
-            while (!closed) {
-                task.run();
-                scheduler.sleep(closed ? Duration.ZERO : between);
-            }
-        } catch (InterruptedException e) {
-            // Only close() interrupts this thread, so the thread just ends.
+    private long step(Runnable task, Duration first, Duration between) {
+        if (!hasBegun) {
+            hasBegun = true;
+            dueNanos = scheduler.nanoTime() + first.toNanos();
         }
+        if (!closed && scheduler.nanoTime() - dueNanos >= 0) {
+            task.run();
+            dueNanos = scheduler.nanoTime() + between.toNanos();
+        }
+        return closed ? Scheduler.END : dueNanos - scheduler.nanoTime();
     }
 
-    /** Interrupts the task, and {@linkplain Threads#awaitEnd waits} for the thread to end. */
+    /** Interrupts the task, and {@linkplain Threads#awaitEnd waits} for it to end. */
     @Override
     public void close() {
         ScheduledThread ending;

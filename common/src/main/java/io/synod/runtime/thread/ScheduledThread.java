@@ -2,7 +2,7 @@ package io.synod.runtime.thread;
 
 import java.time.Duration;
 
-/** A thread of a {@link Scheduler}. Thread-safe. */
+/** A thread or a task of a {@link Scheduler}. Thread-safe. */
 public interface ScheduledThread {
 
     /** Starts the thread. It is called at most once. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +18,16 @@ public interface Scheduler {
     @SuppressWarnings("ClassInitializationDeadlock") // only this line uses that class, so it is never initialized first
     Scheduler SYSTEM = new SystemScheduler();
 
+    /** The result of a task's last step. */
+    long END = Long.MIN_VALUE;
+
     /** As {@link System#nanoTime}. */
     long nanoTime();
 
     /** As {@link System#currentTimeMillis}. */
     long currentTimeMillis();
 
-    /** Returns a daemon thread that is not started yet. */
+    /** Returns a daemon thread that is not started yet. It is for work that is busy whenever the log is. */
     ScheduledThread newThread(String name, Runnable body);
 
     /**
@@ -44,7 +48,23 @@ public interface Scheduler {
     <T extends @Nullable Object> T await(CompletableFuture<T> future, long timeoutNanos)
             throws InterruptedException, ExecutionException, TimeoutException;
 
-    /** Starts a daemon thread. */
+    /**
+     * Returns a repeating task that is not started yet. In production it holds no thread between its steps.
+     *
+     * @param step may block. It returns the nanoseconds until the next step, as for {@link #park}, or {@link #END}. The
+     *     next step may come early, and does so if the task is unparked or interrupted
+     */
+    default ScheduledThread newTask(String name, LongSupplier step) {
+        return newThread(name, () -> {
+            for (long nanos = step.getAsLong(); nanos != END; nanos = step.getAsLong()) {
+                if (nanos > 0) {
+                    park(nanos);
+                }
+            }
+        });
+    }
+
+    /** Begins work at once that may block, and that ends by itself. In production a shared worker runs it. */
     default ScheduledThread start(String name, Runnable body) {
         ScheduledThread thread = newThread(name, body);
         thread.start();

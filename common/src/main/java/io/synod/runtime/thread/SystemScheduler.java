@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduler of production. It uses platform threads, since an application may occupy all carriers. */
@@ -57,6 +58,21 @@ final class SystemScheduler implements Scheduler {
     @Override
     public ScheduledThread newThread(String name, Runnable body) {
         return new PlatformThread(Thread.ofPlatform().name(name).daemon().unstarted(body));
+    }
+
+    @Override
+    public ScheduledThread newTask(String name, LongSupplier step) {
+        return new PooledTask(name, step, true);
+    }
+
+    @Override
+    public ScheduledThread start(String name, Runnable body) {
+        ScheduledThread task = new PooledTask(name, () -> {
+            body.run();
+            return END;
+        }, false);
+        task.start();
+        return task;
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.synod.runtime.thread;
 
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Waits for threads that were told to end, so that no thread is left running after an application has closed a node.
  */
@@ -48,6 +51,21 @@ public final class Threads {
                 // The process is already ending, so the hook need not be removed.
             }
         };
+    }
+
+    /** Ends the shared workers that have no task, and waits for them. A later task starts a new worker. */
+    public static void endIdleWorkers() {
+        WorkerPool.endIdleThreads();
+    }
+
+    /** Waits for threads to end, and stops waiting after about a second, however many of them are stuck. */
+    public static void awaitEndOfAll(Collection<Thread> threads) {
+        long endNanos = Scheduler.SYSTEM.nanoTime() + TimeUnit.MILLISECONDS.toNanos(END_MILLIS_MAX);
+        for (Thread thread : threads) {
+            if (Scheduler.SYSTEM.nanoTime() - endNanos < 0) {
+                awaitEnd(thread);
+            }
+        }
     }
 
     /**

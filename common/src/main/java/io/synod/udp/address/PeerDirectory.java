@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The addresses of the configured nodes. An address is used only for sending. The sender of a received datagram is
  * identified by the id in the datagram's header. Any thread may ask for an address, and the call never blocks.
  *
- * <p>The directory resolves host names on its own thread. It looks up a name every second until the name is resolved,
+ * <p>The directory resolves host names in a periodic task. It looks up a name every second until the name is resolved,
  * and every ten seconds after that. While a peer is silent, the directory goes back to looking up that peer's name
  * every second, because the peer may have restarted at another address.
  */
@@ -56,7 +56,7 @@ public final class PeerDirectory implements AutoCloseable {
         private final boolean literal;
         private volatile @Nullable InetSocketAddress address;
         private volatile @Nullable String problem;
-        /** Counts the lookups that have failed in a row. Only the directory's thread uses this field. */
+        /** Counts the lookups that have failed in a row. Only the directory's task uses this field. */
         private long failures;
 
         Entry(NodeId node, PeerAddress configured) {
@@ -96,7 +96,7 @@ public final class PeerDirectory implements AutoCloseable {
     private volatile Set<NodeId> memberNodes = Set.of();
     private @Nullable PeriodicTask thread;
     private boolean started;
-    /** Counts the rounds of lookups. Only the directory's thread uses this field. */
+    /** Counts the rounds of lookups. Only the directory's task uses this field. */
     private long lookups;
 
     /**
@@ -105,7 +105,7 @@ public final class PeerDirectory implements AutoCloseable {
      * @param peers the configured nodes
      * @param resolver looks up names
      * @param onMove is called when a peer gets a new address, and receives the peer and its previous address. It is
-     *     also called when a lookup fails for a peer that has no address yet. It runs on the directory's thread
+     *     also called when a lookup fails for a peer that has no address yet. It runs in the directory's task
      */
     public PeerDirectory(Map<NodeId, PeerAddress> peers, NameResolver resolver,
             BiConsumer<Peer, @Nullable InetSocketAddress> onMove) {
@@ -170,7 +170,7 @@ public final class PeerDirectory implements AutoCloseable {
         this.silence = newSilence;
     }
 
-    /** Starts to resolve names. No thread is started while all addresses are numeric. */
+    /** Starts to resolve names. No task is started while all addresses are numeric. */
     public synchronized void start() {
         started = true;
         startIfNamed();
@@ -184,7 +184,7 @@ public final class PeerDirectory implements AutoCloseable {
         thread.start(this::resolve, Duration.ZERO, Duration.ofNanos(RESOLVE_INTERVAL_NANOS));
     }
 
-    /** Looks up the names that are due for a lookup. Called on the directory's thread. */
+    /** Looks up the names that are due for a lookup. Called in the directory's task. */
     void resolve() {
         boolean full = lookups++ % LOOKUPS_PER_FULL == 0;
         for (Entry entry : entries.values()) {

@@ -95,7 +95,7 @@ class PeerDirectoryTests {
     }
 
     @Test
-    void namesAreResolvedOnAThreadOfTheDirectorysOwn() throws InterruptedException {
+    void namesAreResolvedOnAWorker() throws InterruptedException {
         CountDownLatch asked = new CountDownLatch(1);
         String[] thread = new String[1];
         PeerDirectory own = new PeerDirectory(Map.of(NAMED, PeerAddress.parse("a.example:1")), _ -> {
@@ -105,7 +105,7 @@ class PeerDirectoryTests {
         }, (_, _) -> {});
         own.start();
         assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(thread[0]).isEqualTo("paxos-resolver");
+        assertThat(thread[0]).isEqualTo("synod-worker/paxos-resolver");
         own.close();
     }
 

@@ -7,12 +7,12 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.answer.ConsumerStatus;
 import io.synod.health.ConsumerHealth;
 import io.synod.node.learner.call.LogSummaries;
+import io.synod.runtime.thread.PeriodicTask;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,11 +33,10 @@ import java.util.stream.Stream;
 */
 final class ConsumerMetrics implements MeterBinder, AutoCloseable {
 
-    private static final long EVERY_SECONDS = 5;
+    private static final Duration PERIOD = Duration.ofSeconds(5);
 
     private final LogSummaries summaries;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("paxos-consumer-meters").factory());
+    private final List<PeriodicTask> timers = new CopyOnWriteArrayList<>();
     private volatile Map<String, ConsumerStatus> byName = Map.of();
 
     ConsumerMetrics(LogSummaries summaries) {
@@ -51,7 +50,9 @@ final class ConsumerMetrics implements MeterBinder, AutoCloseable {
         MultiGauge owned = MultiGauge.builder("paxos.consumer.owned").register(registry);
         MultiGauge stuck = MultiGauge.builder("paxos.consumer.stuck").register(registry);
         MultiGauge parked = MultiGauge.builder("paxos.consumer.parked.values").register(registry);
-        var _ = timer.scheduleWithFixedDelay(() -> {
+        PeriodicTask timer = new PeriodicTask("paxos-consumer-meters");
+        timers.add(timer);
+        timer.start(() -> {
             LogSummaries.Recent recent = summaries.recent();
             List<ConsumerStatus> all = recent == null ? List.of() : recent.consumers();
             byName = all.stream().collect(Collectors.toMap(ConsumerStatus::name, one -> one));
@@ -61,7 +62,7 @@ final class ConsumerMetrics implements MeterBinder, AutoCloseable {
             owned.register(rows(all.stream(), one -> one.owner() == null ? 0 : 1));
             stuck.register(rows(all.stream(), one -> ConsumerHealth.isStuck(one) ? 1 : 0));
             parked.register(rows(all.stream(), one -> Objects.requireNonNullElse(one.parked(), 0)));
-        }, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+        }, PERIOD, PERIOD);
     }
 
     /** A row looks its value up, so that it stays registered while its consumer exists and no scrape misses it. */
@@ -76,6 +77,6 @@ final class ConsumerMetrics implements MeterBinder, AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timers.forEach(PeriodicTask::close);
     }
 }

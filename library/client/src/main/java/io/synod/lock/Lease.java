@@ -2,6 +2,7 @@ package io.synod.lock;
 
 import io.synod.SynodException;
 import io.synod.lock.internal.LeaseTerm;
+import io.synod.runtime.thread.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -139,7 +140,7 @@ public final class Lease implements AutoCloseable {
         }
         // Sending blocks while too many commands are pending, so another thread sends the renewal.
         CompletableFuture<Void> answered = CompletableFuture.completedFuture(millis)
-                .thenComposeAsync(this::sendRenewal, Thread.ofPlatform().daemon().name("synod-renewal")::start);
+                .thenComposeAsync(this::sendRenewal, task -> Scheduler.SYSTEM.start("synod-renewal", task));
         try {
             answered.get(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException ignored) {

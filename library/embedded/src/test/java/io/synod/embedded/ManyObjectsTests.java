@@ -56,7 +56,7 @@ class ManyObjectsTests {
             addOne(counters);
             assertThat(synod.copyWarnings()).isEmpty();
         }
-        assertThat(leftovers.newThreads()).noneMatch(name -> name.startsWith("synod-objects"));
+        assertThat(leftovers.newThreads()).noneMatch(name -> name.startsWith("synod-"));
         try (Synod synod = EmbeddedSynod.open(directory)) {
             assertThat(counters(synod, 1_000)).allMatch(counter -> counter.read().sum() == 2);
         }

@@ -149,17 +149,20 @@ class SingleNodeTests {
     /** To close a second channel to the lock file would release the first node's lock against other processes. */
     @Test
     void aDirectoryInUseIsRefusedAndStaysLocked() throws IOException {
+        Leftovers ofBoth = new Leftovers();
         try (Synod synod = EmbeddedSynod.open(directory)) {
             Leftovers leftovers = new Leftovers();
             assertThatThrownBy(() -> EmbeddedSynod.open(directory.resolve("acceptor/..")))
                     .isInstanceOf(SynodException.class).hasMessageContaining("another node of this process uses");
-            assertThat(leftovers.newThreads()).allMatch(name -> name.equals("paxos-loop-2"));
+            // The first node starts these threads when it needs them.
+            assertThat(leftovers.newThreads()).allMatch(name -> name.matches("paxos-loop-2|synod-worker.*"));
             if (Files.exists(Path.of("/proc/locks"))) {
                 assertThat(Files.readString(Path.of("/proc/locks")))
                         .contains(":" + Files.getAttribute(directory.resolve("acceptor/lock"), "unix:ino") + " ");
             }
             assertThat(Counter.at(synod).call().add(1)).isEqualTo(1);
         }
+        assertThat(ofBoth.newThreads()).isEmpty();
     }
 
     @Test

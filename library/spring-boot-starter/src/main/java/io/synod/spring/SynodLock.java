@@ -3,6 +3,7 @@ package io.synod.spring;
 import io.synod.SynodException;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
+import io.synod.runtime.thread.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
@@ -167,7 +168,7 @@ public final class SynodLock implements DistributedLock {
             here.unlock();
         }
         // Release on another thread, because the call may block while this process is cut off from the cluster.
-        Thread.ofPlatform().daemon().name("synod-release").start(() -> {
+        Scheduler.SYSTEM.start("synod-release", () -> {
             try {
                 lapsed.close();
             } catch (SynodException ignored) {

@@ -327,6 +327,7 @@ public final class ServerNode implements AutoCloseable {
         while (!stores.isEmpty()) {
             stores.pop().run();
         }
+        Threads.endIdleWorkers();
     }
 
     /** @throws IllegalStateException if this node has no acceptor */

@@ -105,7 +105,7 @@ class ServerNodeTests {
         }
 
         until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("paxos-") && !before.contains(thread)));
+                .noneMatch(thread -> thread.getName().matches("(paxos|synod)-.*") && !before.contains(thread)));
     }
 
     @Test

@@ -29,7 +29,7 @@ public final class DiskWatch implements AutoCloseable {
      * @param consequence the role's reaction to a nearly full disk, for the log
      * @param freeBytes supplies the free bytes; {@link Long#MAX_VALUE} if the store writes nothing
      * @param freeBytesMin the disk is nearly full below this many free bytes, until an eighth more than this is free
-     * @param tell receives whether the disk is nearly full, on the timer's thread; returns whether the role took the
+     * @param tell receives whether the disk is nearly full, on a worker; returns whether the role took the
      *     report
      */
     public DiskWatch(String property, String consequence, LongSupplier freeBytes, long freeBytesMin,

@@ -6,6 +6,8 @@ import io.synod.internal.read.learner.ConsumerView;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
 import io.synod.runtime.thread.Threads;
 import java.time.Duration;
 import java.util.Objects;
@@ -15,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the calls that a {@link ClaimMachine} decides: the claims on the caller's thread, and the renewals on a thread
- * of its own. Thread-safe; the monitor guards the machine, and is never held during a call.
+ * Makes the calls that a {@link ClaimMachine} decides: the claims on the caller's thread, and the renewals as a task
+ * of the scheduler. Thread-safe; the monitor guards the machine, and is never held during a call.
  */
 public final class ClaimKeeper implements AutoCloseable {
 
@@ -29,13 +31,15 @@ public final class ClaimKeeper implements AutoCloseable {
     private final String owner = OwnerNames.next();
     private final ClaimMachine machine;
     private final Thread user = Thread.currentThread();
-    private final Thread renewer = Thread.ofPlatform().name("synod-consumer-lease").daemon()
-            .inheritInheritableThreadLocals(false).unstarted(this::renew);
+    private final ScheduledThread renewer = Scheduler.SYSTEM.newTask("synod-consumer-lease", this::renewIfDue);
     private volatile boolean isStopping;
     private volatile @Nullable ConsumerView released;
     private @Nullable RuntimeException refusal;
     private boolean isLost;
     private boolean isClosed;
+
+    /** Where the handler was last reported to hang. Only the renewals use it. */
+    private @Nullable LogPosition hungAt;
 
     /** @param warnings takes lines for people, on any thread */
     public ClaimKeeper(ConsumerClient client, int leaseMillis, long hungNanos, Consumer<String> warnings) {
@@ -60,7 +64,7 @@ public final class ClaimKeeper implements AutoCloseable {
      * @throws Failure if the claim is refused for good
      */
     public @Nullable ConsumerReply claim() throws InterruptedException {
-        ConsumerAction claim = awaitCall(ClaimMachine.Phase.CLAIMING);
+        ConsumerAction claim = awaitClaim();
         ConsumerReply reply = claim == null ? null : call(claim, "be claimed");
         if (reply instanceof ConsumerReply.Done) {
             renewer.start();
@@ -68,9 +72,8 @@ public final class ClaimKeeper implements AutoCloseable {
         return reply;
     }
 
-    /** An owner that is asked to stop still renews, since its handler may take long to return. */
-    private synchronized @Nullable ConsumerAction awaitCall(ClaimMachine.Phase phase) throws InterruptedException {
-        while (machine.phase() == phase && !(isStopping && phase == ClaimMachine.Phase.CLAIMING)) {
+    private synchronized @Nullable ConsumerAction awaitClaim() throws InterruptedException {
+        while (machine.phase() == ClaimMachine.Phase.CLAIMING && !isStopping) {
             ConsumerAction action = machine.next(System.nanoTime());
             if (action != null) {
                 return action;
@@ -93,16 +96,26 @@ public final class ClaimKeeper implements AutoCloseable {
         input.run();
         isLost |= machine.phase() == ClaimMachine.Phase.LOST;
         notifyAll();
+        if (machine.phase() != ClaimMachine.Phase.OWNING || machine.waitNanos(System.nanoTime()) == 0) {
+            renewer.unpark();
+        }
     }
 
     private void warn(String what) {
         warnings.accept("the consumer '" + client.name() + "' " + what);
     }
 
-    private void renew() {
+    /** An owner that is asked to stop still renews, since its handler may take long to return. */
+    private long renewIfDue() {
         try {
-            LogPosition hungAt = null;
-            while (awaitCall(ClaimMachine.Phase.OWNING) instanceof ConsumerAction.Renew renewal) {
+            ConsumerAction due;
+            synchronized (this) {
+                if (machine.phase() != ClaimMachine.Phase.OWNING) {
+                    return Scheduler.END;
+                }
+                due = machine.next(System.nanoTime());
+            }
+            if (due instanceof ConsumerAction.Renew renewal) {
                 ConsumerFault fault = renewal.fault();
                 var unused = call(renewal, "renew its lease");
                 if (fault != null && fault.isHung() && !fault.position().equals(hungAt)) {
@@ -111,6 +124,7 @@ public final class ClaimKeeper implements AutoCloseable {
                             + (fault.stream().isEmpty() ? "" : " of the stream '" + fault.stream() + "'"));
                 }
             }
+            return ask(own -> own.waitNanos(System.nanoTime()));
         } catch (InterruptedException ignored) {
             // The claim has ended.
         } catch (RuntimeException | Error e) {
@@ -119,6 +133,7 @@ public final class ClaimKeeper implements AutoCloseable {
                 machine.onFenced();
             });
         }
+        return Scheduler.END;
     }
 
     public synchronized boolean isHeld() {
@@ -163,7 +178,7 @@ public final class ClaimKeeper implements AutoCloseable {
     public synchronized void onHandled() {
         machine.onHandled();
         if (machine.waitNanos(System.nanoTime()) == 0) {
-            notifyAll();
+            renewer.unpark();
         }
     }
 
@@ -284,7 +299,7 @@ public final class ClaimKeeper implements AutoCloseable {
                 warn("is not released, so a standby waits for the end of the lease: " + failure);
             }
             renewer.interrupt();
-            Threads.awaitEnd(renewer);
+            renewer.awaitEnd();
         });
         change(() -> isClosed = true);
     }

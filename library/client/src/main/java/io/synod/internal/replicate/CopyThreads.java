@@ -1,20 +1,22 @@
 package io.synod.internal.replicate;
 
 import io.synod.internal.replicate.copy.CopyMachine;
-import io.synod.submission.concurrent.Workers;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import io.synod.runtime.thread.Threads;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the threads that all copies of one connection share, so that a copy at rest costs no thread. None of them is a
- * virtual thread, because the application may occupy all carriers. They end soon after the last copy. Thread-safe.
+ * virtual thread, because the application may occupy all carriers. They end soon after the last copy. They run
+ * the application's code, so they are not the workers that a node's own tasks share. Thread-safe.
  */
 public final class CopyThreads implements AutoCloseable {
 
@@ -33,7 +35,8 @@ public final class CopyThreads implements AutoCloseable {
 
     private final Set<LongConsumer> ticks = ConcurrentHashMap.newKeySet();
     private final Runnable eachTick;
-    private @Nullable Thread clock;
+    private volatile @Nullable ScheduledThread clock;
+    private boolean isTicking;
 
     /** @param eachTick runs at each tick while there are copies, and must not wait */
     public CopyThreads(Runnable eachTick) {
@@ -86,10 +89,10 @@ public final class CopyThreads implements AutoCloseable {
     /** Gives code the time at each tick, until it is removed. The code must not wait. */
     synchronized void addTick(LongConsumer tick) {
         ticks.add(tick);
-        if (clock == null) {
-            clock = newThread(this::tickWhileNeeded);
-            clock.setName("synod-objects-clock");
+        if (!isTicking) {
+            clock = Scheduler.SYSTEM.newTask("synod-objects-clock", this::tick);
             clock.start();
+            isTicking = true;
         }
     }
 
@@ -97,30 +100,26 @@ public final class CopyThreads implements AutoCloseable {
         ticks.remove(tick);
     }
 
-    private void tickWhileNeeded() {
-        do {
-            LockSupport.parkNanos(this, CopyMachine.TICK_NANOS);
-            executors.forEach(BoundedExecutor::fillPlaces);
-            long nowNanos = System.nanoTime();
-            ticks.forEach(tick -> tick.accept(nowNanos));
-            eachTick.run();
-        } while (isNeeded());
-    }
-
-    private synchronized boolean isNeeded() {
-        if (ticks.isEmpty() && executors.stream().noneMatch(BoundedExecutor::isCrowded)) {
-            clock = null;
+    private long tick() {
+        executors.forEach(BoundedExecutor::fillPlaces);
+        long nowNanos = System.nanoTime();
+        ticks.forEach(tick -> tick.accept(nowNanos));
+        eachTick.run();
+        synchronized (this) {
+            isTicking = !ticks.isEmpty() || executors.stream().anyMatch(BoundedExecutor::isCrowded);
+            return isTicking ? CopyMachine.TICK_NANOS : Scheduler.END;
         }
-        return clock != null;
     }
 
     /** Ends the threads, after all copies were closed. It waits a moment for each. */
     @Override
     public void close() {
         pool.shutdown();
-        synchronized (this) {
-            LockSupport.unpark(clock);
+        ScheduledThread last = clock;
+        if (last != null) {
+            last.unpark();
+            last.awaitEnd();
         }
-        Workers.awaitEndOfAll(started);
+        Threads.awaitEndOfAll(started);
     }
 }

@@ -8,7 +8,7 @@ import io.synod.learner.output.LearnerOutput;
 import io.synod.node.learner.LearnerPart;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.runtime.Node;
-import io.synod.runtime.thread.Threads;
+import io.synod.submission.concurrent.Workers;
 import java.lang.reflect.Field;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ final class Preloading implements Runnable {
 
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
-    private final Thread thread = new Thread(this, "synod-preloading");
+    private final Workers worker = new Workers("synod-preloading", 1);
     private final Set<Class<?>> loaded = new HashSet<>();
     private volatile boolean ended;
 
@@ -34,8 +34,7 @@ final class Preloading implements Runnable {
     static Preloading begin() {
         Preloading preloading = new Preloading();
         if (!BEGUN.getAndSet(true)) {
-            preloading.thread.setDaemon(true);
-            preloading.thread.start();
+            preloading.worker.execute(preloading);
         }
         return preloading;
     }
@@ -74,11 +73,9 @@ final class Preloading implements Runnable {
         }
     }
 
-    /**
-     * Leaves the remaining classes to their first use, and {@linkplain Threads#awaitEnd waits} for the thread to end.
-     */
+    /** Leaves the remaining classes to their first use, and waits up to a second for the loading to end. */
     void end() {
         ended = true;
-        Threads.awaitEnd(thread);
+        worker.endThreads();
     }
 }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Purges the acceptor's store when that is due, on a thread of its own, so that votes go on meanwhile (rule E5). */
+/** Purges the acceptor's store when that is due, on a worker, so that votes go on meanwhile (rule E5). */
 public final class Purges implements OutputSink {
 
     /** Purges a store, as {@link io.synod.node.acceptor.storage.AcceptorStore#purge} does. */

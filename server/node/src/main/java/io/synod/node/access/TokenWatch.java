@@ -3,17 +3,17 @@ package io.synod.node.access;
 import io.synod.answer.ProblemType;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
+import io.synod.runtime.thread.Scheduler;
 import java.net.HttpURLConnection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends one open connection when its token is no longer valid. All watches of a process share the thread
- * {@code synod-token-watch}, which ends when no watch is left. Thread-safe.
+ * Ends one open connection when its token is no longer valid. All watches of a process share one task,
+ * which ends when no watch is left. Thread-safe.
  */
 public final class TokenWatch implements AutoCloseable {
 
@@ -32,7 +32,7 @@ public final class TokenWatch implements AutoCloseable {
     private final @Nullable Caller caller;
     private final Runnable end;
     private final Runnable abort;
-    /** Counts the looks since the token ended. Only the shared thread uses it. */
+    /** Counts the looks since the token ended. Only the shared task uses it. */
     private int looksSinceEnd;
 
     private TokenWatch(@Nullable Caller caller, Runnable end, Runnable abort) {
@@ -45,7 +45,7 @@ public final class TokenWatch implements AutoCloseable {
      * Begins to watch a token. Close the watch when the connection ends.
      *
      * @param caller null if the connection has no token; nothing is watched then
-     * @param end runs at most once, on the shared thread, so it must not block
+     * @param end runs at most once, in the shared task, so it must not block
      */
     public static TokenWatch start(@Nullable Caller caller, Runnable end) {
         return start(caller, end, () -> {});
@@ -61,8 +61,7 @@ public final class TokenWatch implements AutoCloseable {
         if (caller != null) {
             synchronized (OPEN) {
                 if (!isRunning) {
-                    Thread.ofPlatform().name("synod-token-watch").daemon().inheritInheritableThreadLocals(false)
-                            .start(TokenWatch::run);
+                    Scheduler.SYSTEM.newTask("synod-token-watch", TokenWatch::checkAll).start();
                     isRunning = true;
                 }
                 OPEN.add(watch);
@@ -76,19 +75,14 @@ public final class TokenWatch implements AutoCloseable {
         return new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.WRONG_TOKEN, REASON);
     }
 
-    private static void run() {
-        while (true) {
-            LockSupport.parkNanos(PERIOD_NANOS);
-            List<TokenWatch> watches;
-            synchronized (OPEN) {
-                if (OPEN.isEmpty()) {
-                    isRunning = false;
-                    return;
-                }
-                watches = List.copyOf(OPEN);
-            }
-            watches.forEach(TokenWatch::check);
+    private static long checkAll() {
+        List<TokenWatch> watches;
+        synchronized (OPEN) {
+            watches = List.copyOf(OPEN);
+            isRunning = !watches.isEmpty();
         }
+        watches.forEach(TokenWatch::check);
+        return watches.isEmpty() ? Scheduler.END : PERIOD_NANOS;
     }
 
     private void check() {

@@ -5,16 +5,16 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyConverter;
 import com.nimbusds.jose.jwk.RSAKey;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.security.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The provider's public keys, which the thread {@code paxos-jwt-keys} keeps current. The last known keys stay in force
+ * The provider's public keys, which the task {@code paxos-jwt-keys} keeps current. The last known keys stay in force
  * while the provider fails. Nimbus's caching source is not used, because it lets any number of callers wait for 15 s,
  * and so a provider that hangs would occupy all HTTP workers. Thread-safe.
  */
@@ -56,18 +56,18 @@ final class ProviderKeys implements AutoCloseable {
     private final Timing timing;
     private final ProviderClient client;
     private final Semaphore waiters = new Semaphore(WAITERS_MAX);
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("paxos-jwt-keys").daemon().factory());
+    private final ScheduledThread task = Scheduler.SYSTEM.newTask("paxos-jwt-keys", this::fetchIfDue);
     private volatile Known known = new Known(new JWKSet(), Set.of());
     private volatile @Nullable Fetch last;
-    private @Nullable Future<?> requested;
+    private volatile CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
+    private volatile boolean isClosed;
 
     /** Begins to fetch the keys, and does not wait for them. */
     ProviderKeys(JwtSettings settings, Timing timing) {
         this.issuer = settings.issuer();
         this.timing = timing;
         this.client = new ProviderClient(settings, timing.timeout());
-        var _ = thread.scheduleWithFixedDelay(this::fetch, 0, timing.period().toMillis(), TimeUnit.MILLISECONDS);
+        task.start();
     }
 
     JWKSet set() {
@@ -101,7 +101,7 @@ final class ProviderKeys implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
-        } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+        } catch (ExecutionException | TimeoutException e) {
             return false;
         } finally {
             waiters.release();
@@ -114,16 +114,28 @@ final class ProviderKeys implements AutoCloseable {
     }
 
     private synchronized Future<?> request() {
-        if (requested == null || requested.isDone()) {
-            requested = thread.schedule(this::fetch, pauseLeftNanos(), TimeUnit.NANOSECONDS);
+        if (requested.isDone() && !isClosed) {
+            requested = new CompletableFuture<>();
+            task.unpark();
         }
         return requested;
     }
 
-    private void fetch() {
-        if (pauseLeftNanos() > 0) {
-            return;
+    private long fetchIfDue() {
+        if (!isClosed && restNanos() == 0) {
+            fetch();
+            requested.complete(true);
         }
+        return isClosed ? Scheduler.END : restNanos();
+    }
+
+    private long restNanos() {
+        Fetch fetch = last;
+        return fetch == null || !requested.isDone() ? pauseLeftNanos()
+                : Math.max(pauseLeftNanos(), timing.period().toNanos() - (System.nanoTime() - fetch.endedNanos()));
+    }
+
+    private void fetch() {
         long begunNanos = System.nanoTime();
         Fetch before = last;
         String failure = null;
@@ -164,7 +176,8 @@ final class ProviderKeys implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        isClosed = true;
+        task.interrupt();
         client.close();
     }
 }

@@ -16,6 +16,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Output;
 import io.synod.runtime.loop.EventLoop;
+import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -118,7 +119,7 @@ public final class LocalLog {
         attempts++;
         long attempt = attempts;
         LogId log = client.logId();
-        Thread.ofPlatform().daemon().name("synod-log-state").start(() -> {
+        Scheduler.SYSTEM.start("synod-log-state", () -> {
             LogState state = isHeard() ? load(log, next - 1) : null;
             var unused = loop.execute((now, effects) -> begin(attempt, log, state));
         });

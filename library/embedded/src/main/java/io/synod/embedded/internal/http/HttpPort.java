@@ -19,6 +19,7 @@ import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.report.NodeReport;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.thread.PeriodicTask;
+import io.synod.runtime.thread.Threads;
 import io.synod.submission.concurrent.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -201,7 +202,7 @@ public final class HttpPort implements AutoCloseable {
             connection.abort();
             thread.interrupt();
         });
-        Workers.awaitEndOfAll(connections.values());
+        Threads.awaitEndOfAll(connections.values());
         Connections byUrl = applications;
         if (byUrl != null) {
             byUrl.close();

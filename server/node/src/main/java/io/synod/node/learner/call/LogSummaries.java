@@ -15,6 +15,9 @@ import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.ChosenLimits.Kind;
 import io.synod.retention.Retention;
 import io.synod.runtime.storage.StorageState;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
 * Keeps a recent {@link LogSummary} for reports and meters. Counting what lies before consumers reads the log, so a
-* thread of its own does that, for at most a tenth of the time, and only when somebody asks. Thread-safe.
+* worker does that, for at most a tenth of the time, and only when somebody asks. Thread-safe.
 */
 public final class LogSummaries {
 
@@ -32,7 +35,7 @@ public final class LogSummaries {
 
     private static final int CONSUMERS_SHOWN = 20;
     private static final long REST_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(400);
-    private static final long WAIT_MILLIS = 100;
+    private static final Duration WAIT = Duration.ofMillis(100);
     private static final int REST_FACTOR = 10;
 
     /** A summary, and all the consumers that it was made of. */
@@ -47,7 +50,7 @@ public final class LogSummaries {
     private final @Nullable KeptRetention onDisk;
     private volatile @Nullable Recent recent;
     private volatile long dueNanos = System.nanoTime();
-    private @Nullable Thread counting;
+    private @Nullable ScheduledThread counting;
 
     /** @param onDisk null for a learner in memory */
     public LogSummaries(Consumers consumers, FailureMessages messages, DeliveredLog log, LearnerStore store,
@@ -63,13 +66,9 @@ public final class LogSummaries {
 
     /** Waits up to 100 ms for a new count, and returns the newest; null if none has succeeded yet. */
     public @Nullable Recent recent() {
-        Thread started = startIfDue();
-        try {
-            if (started != null) {
-                started.join(WAIT_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        ScheduledThread started = startIfDue();
+        if (started != null) {
+            var unused = started.join(WAIT);
         }
         // The messages are added only now, since a count may be older than an erasure.
         Recent last = recent;
@@ -77,11 +76,11 @@ public final class LogSummaries {
                 : new Recent(last.summary.with(messages.shown(last.summary.consumers(), any -> true)), last.consumers);
     }
 
-    private synchronized @Nullable Thread startIfDue() {
+    private synchronized @Nullable ScheduledThread startIfDue() {
         if (counting != null && counting.isAlive() || System.nanoTime() - dueNanos < 0) {
             return null;
         }
-        counting = Thread.ofPlatform().daemon().name("paxos-log-summary").start(this::count);
+        counting = Scheduler.SYSTEM.start("paxos-log-summary", this::count);
         return counting;
     }
 

@@ -64,7 +64,8 @@ public final class OfferedCopy {
         repair = name;
         usedNanos = scheduler.nanoTime();
         if (watch == null) {
-            watch = scheduler.start("paxos-offered-copy", this::awaitSilence);
+            watch = scheduler.newTask("paxos-offered-copy", this::endIfSilent);
+            watch.start();
         }
         return needsFiles;
     }
@@ -108,13 +109,7 @@ public final class OfferedCopy {
         }
     }
 
-    private void awaitSilence() {
-        for (long nanos = endIfSilent(); nanos > 0; nanos = endIfSilent()) {
-            scheduler.park(nanos);
-        }
-    }
-
-    /** Returns after how many nanoseconds to look again; 0 if nothing is left to do. */
+    /** Returns after how many nanoseconds to look again; {@link Scheduler#END} if nothing is left to do. */
     private synchronized long endIfSilent() {
         long leftNanos = usedNanos + silenceNanosMax - scheduler.nanoTime();
         if (leftNanos > 0 && !isClosed) {
@@ -127,7 +122,7 @@ public final class OfferedCopy {
             logger.error("Delete {}, which may have erased values. The learner cannot: {}", files.path(), e.toString());
         }
         watch = null;
-        return 0;
+        return Scheduler.END;
     }
 
     /** Deletes the files, at once or after the call that is under way. */

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a learner's {@link CatchUp} on a thread of its own, and makes the calls to the other learners. */
+/** Runs a learner's {@link CatchUp} as a task of the scheduler, and makes the calls to the other learners. */
 public final class CatchUpClient {
 
     private static final Logger log = Logger.of(CatchUpClient.class);
@@ -34,7 +34,7 @@ public final class CatchUpClient {
     private static final long FAILURE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Only this client's thread uses the machine. */
+    /** Only this client's task uses the machine. */
     private final CatchUp catchUp;
     private final boolean isDurable;
     /** The peers whose last answer was that the log is gone. */
@@ -64,7 +64,7 @@ public final class CatchUpClient {
         this.scheduler = calls.scheduler();
         this.taken = new ProgressLog(log, scheduler::nanoTime);
         this.probes = new HedgedCalls(scheduler);
-        this.thread = scheduler.newThread("paxos-catch-up", this::run);
+        this.thread = scheduler.newTask("paxos-catch-up", this::run);
     }
 
     /** Signals that the learner needs a peer. The loop's thread calls it. */
@@ -83,20 +83,21 @@ public final class CatchUpClient {
         return behindThrough;
     }
 
-    /** Starts the thread. */
+    /** Starts the task. */
     public void start() {
         running = true;
         thread.start();
     }
 
-    /** Ends the thread and waits up to a second for it. */
+    /** Ends the task and waits up to a second for it. */
     public void stop() {
         running = false;
         thread.interrupt();
         thread.awaitEnd();
     }
 
-    private void run() {
+    private long run() {
+        taken = new ProgressLog(log, scheduler::nanoTime);
         try {
             while (running) {
                 if (needed) {
@@ -109,13 +110,13 @@ public final class CatchUpClient {
                 } else {
                     busy = false;
                     hasProbed = false;
-                    scheduler.park(Long.MAX_VALUE);
-                    taken = new ProgressLog(log, scheduler::nanoTime);
+                    return Long.MAX_VALUE;
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return Scheduler.END;
     }
 
     private void step() throws InterruptedException {

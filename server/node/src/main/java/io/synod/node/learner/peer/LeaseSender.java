@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells the other learners of renewals (rule W8). Each peer has one call at a time, on a thread of its own, and the
+ * Tells the other learners of renewals (rule W8). Each peer has one call at a time, on a worker, and the
  * renewals that come meanwhile share the next call. Thread-safe.
  */
 public final class LeaseSender {

@@ -2,6 +2,7 @@ package io.synod.node.learner.record;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.synod.logging.Logger;
+import io.synod.runtime.thread.Scheduler;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -33,7 +34,7 @@ final class DirectMemory {
     private volatile @Nullable Account account;
 
     DirectMemory() {
-        this(DirectMemory::ofThisJvm, task -> Thread.ofPlatform().daemon().name("paxos-direct-memory").start(task),
+        this(DirectMemory::ofThisJvm, task -> Scheduler.SYSTEM.start("paxos-direct-memory", task),
                 ByteBuffer::allocateDirect);
     }
 

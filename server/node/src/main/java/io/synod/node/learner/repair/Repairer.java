@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Runs a learner's {@link RepairSchedule} on a thread that never blocks. Each attempt has a thread of its own, so a
+ * Runs a learner's {@link RepairSchedule} in a task that never blocks. Each attempt has a worker of its own, so a
  * peer or a disk that hangs delays nothing else. Thread-safe.
  */
 public final class Repairer {
@@ -45,7 +45,7 @@ public final class Repairer {
     public Repairer(Supplier<PeerAddresses> peers, Scheduler scheduler) {
         this.peers = peers;
         this.scheduler = scheduler;
-        this.thread = scheduler.newThread("paxos-repair", this::run);
+        this.thread = scheduler.newTask("paxos-repair", this::run);
     }
 
     /** Adds a need before the start. */
@@ -72,32 +72,31 @@ public final class Repairer {
         thread.unpark();
     }
 
-    /** Has this repairer's thread run an event, and then a step. */
+    /** Has this repairer's task run an event, and then a step. */
     void post(Runnable event) {
         events.add(event);
         wake();
     }
 
-    /** Makes a call on a thread of its own. The call returns the event that reports its outcome. */
+    /** Makes a call on a worker of its own. The call returns the event that reports its outcome. */
     void call(Supplier<Runnable> call) {
         calling.removeIf(caller -> !caller.isAlive());
         calling.add(scheduler.start("paxos-repair-call", () -> post(call.get())));
     }
 
-    private void run() {
-        while (!isStopped) {
-            try {
-                step();
-            } catch (RuntimeException e) {
-                if (!isFailureTold) {
-                    logger.error("This learner cannot take what it lacks from other learners, and tries again", e);
-                }
-                isFailureTold = true;
-            }
-            if (events.isEmpty()) {
-                scheduler.park(STEP_NANOS);
-            }
+    private long run() {
+        if (isStopped) {
+            return Scheduler.END;
         }
+        try {
+            step();
+        } catch (RuntimeException e) {
+            if (!isFailureTold) {
+                logger.error("This learner cannot take what it lacks from other learners, and tries again", e);
+            }
+            isFailureTold = true;
+        }
+        return events.isEmpty() ? STEP_NANOS : 0;
     }
 
     private void step() {
