@@ -1,5 +1,6 @@
 package io.synod.internal.read.learner;
 
+import io.synod.connection.WebSocketFrame;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -24,18 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientWebSocket implements FrameSource {
 
-    private static final int FINAL = 0x80;
-    private static final int MASKED = 0x80;
-    private static final int RESERVED = 0x70;
-    private static final int CONTINUATION = 0;
-    private static final int BINARY = 2;
-    private static final int CLOSE = 8;
-    private static final int PING = 9;
-    private static final int PONG = 10;
-    private static final int SHORT_BYTES_MAX = 125;
-    private static final int LENGTH_IN_2_BYTES = 126;
-    private static final int LENGTH_IN_8_BYTES = 127;
-    private static final int MASK_BYTES = 4;
     private static final int NORMAL = 1_000;
     private static final int MALFORMED = 1_002;
     private static final int NO_STATUS = 1_005;
@@ -170,28 +159,23 @@ public final class ClientWebSocket implements FrameSource {
         if (unparsed.remaining() < 2) {
             return false;
         }
-        int first = unparsed.get(unparsed.position()) & 0xFF;
-        int second = unparsed.get(unparsed.position() + 1) & 0xFF;
-        int opcode = first & 0x0F;
-        boolean isControl = opcode >= CLOSE;
-        boolean fits = isControl ? opcode <= PONG && first >= FINAL && second <= SHORT_BYTES_MAX
-                : opcode == (isInMessage ? CONTINUATION : BINARY);
-        if (!fits || (first & RESERVED) != 0 || second >= MASKED) {
-            throw new ProtocolException(String.format("no frame of the log begins with %02x %02x", first, second));
+        var frame = new WebSocketFrame(unparsed.get(unparsed.position()), unparsed.get(unparsed.position() + 1));
+        int expected = isInMessage ? WebSocketFrame.CONTINUATION : WebSocketFrame.BINARY;
+        if (!frame.isValid(false) || (!frame.isControl() && frame.opcode() != expected)) {
+            throw new ProtocolException(
+                    String.format("no frame of the log begins with %02x %02x", frame.first(), frame.second()));
         }
-        int more = isControl ? second
-                : second == LENGTH_IN_2_BYTES ? Short.BYTES : second == LENGTH_IN_8_BYTES ? Long.BYTES : 0;
+        int more = frame.isControl() ? frame.second() : frame.lengthBytes();
         if (unparsed.remaining() < 2 + more) {
             return false;
         }
         unparsed.position(unparsed.position() + 2);
-        if (isControl) {
+        if (frame.isControl()) {
             byte[] payload = new byte[more];
             unparsed.get(payload);
-            onControl(opcode, payload);
+            onControl(frame.opcode(), payload);
         } else {
-            beginFrame(more == 0 ? second : more == Short.BYTES ? unparsed.getChar() : unparsed.getLong(),
-                    first >= FINAL);
+            beginFrame(frame.readLength(unparsed), frame.isFinal());
         }
         return true;
     }
@@ -207,9 +191,9 @@ public final class ClientWebSocket implements FrameSource {
     }
 
     private void onControl(int opcode, byte[] payload) {
-        if (opcode == PING) {
-            send(PONG, payload);
-        } else if (opcode == CLOSE) {
+        if (opcode == WebSocketFrame.PING) {
+            send(WebSocketFrame.PONG, payload);
+        } else if (opcode == WebSocketFrame.CLOSE) {
             boolean hasCode = payload.length >= Short.BYTES;
             int code = hasCode ? ByteBuffer.wrap(payload).getChar() : 0;
             // The answer does not repeat the code, since some codes must never be sent (RFC 6455, 7.4.1).
@@ -222,7 +206,7 @@ public final class ClientWebSocket implements FrameSource {
     }
 
     private void sendClose(int code) {
-        send(CLOSE, ByteBuffer.allocate(Short.BYTES).putShort((short) code).array());
+        send(WebSocketFrame.CLOSE, ByteBuffer.allocate(Short.BYTES).putShort((short) code).array());
     }
 
     /**
@@ -230,7 +214,7 @@ public final class ClientWebSocket implements FrameSource {
      * frames, so its socket always has room for one more.
      */
     private void send(int opcode, byte[] payload) {
-        if ((opcode == CLOSE ? isCloseSent.getAndSet(true) : isCloseSent.get()) || !sending.tryLock()) {
+        if ((opcode == WebSocketFrame.CLOSE ? isCloseSent.getAndSet(true) : isCloseSent.get()) || !sending.tryLock()) {
             return;
         }
         try {
@@ -252,7 +236,7 @@ public final class ClientWebSocket implements FrameSource {
     public void sendBinary(ByteBuffer payload, int mask) throws IOException {
         sending.lock();
         try {
-            write(BINARY, payload, mask);
+            write(WebSocketFrame.BINARY, payload, mask);
         } finally {
             sending.unlock();
         }
@@ -260,25 +244,10 @@ public final class ClientWebSocket implements FrameSource {
 
     private void write(int opcode, ByteBuffer payload, int mask) throws IOException {
         int length = payload.remaining();
-        int frameBytes = 2 + Long.BYTES + MASK_BYTES + length;
+        int frameBytes = WebSocketFrame.HEADER_BYTES_MAX + length;
         outgoing = outgoing.capacity() < frameBytes ? ByteBuffer.allocate(frameBytes) : outgoing.clear();
-        ByteBuffer frame = outgoing.put((byte) (FINAL | opcode));
-        if (length <= SHORT_BYTES_MAX) {
-            frame.put((byte) (MASKED | length));
-        } else if (length <= Character.MAX_VALUE) {
-            frame.put((byte) (MASKED | LENGTH_IN_2_BYTES)).putShort((short) length);
-        } else {
-            frame.put((byte) (MASKED | LENGTH_IN_8_BYTES)).putLong(length);
-        }
-        frame.putInt(mask);
-        long wide = (long) mask << Integer.SIZE | Integer.toUnsignedLong(mask);
-        while (payload.remaining() >= Long.BYTES) {
-            frame.putLong(payload.getLong() ^ wide);
-        }
-        while (payload.hasRemaining()) {
-            wide = Long.rotateLeft(wide, Byte.SIZE);
-            frame.put((byte) (payload.get() ^ wide));
-        }
+        ByteBuffer frame = WebSocketFrame.putHeader(outgoing, opcode, length, true).putInt(mask);
+        WebSocketFrame.putMasked(frame, payload, mask);
         out.write(frame.array(), frame.arrayOffset(), frame.position());
     }
 
@@ -289,7 +258,7 @@ public final class ClientWebSocket implements FrameSource {
 
     @Override
     public void ping() {
-        send(PING, new byte[0]);
+        send(WebSocketFrame.PING, new byte[0]);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.synod.internal.read.learner;
 
 import io.synod.cluster.http.ProblemDetails;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.connection.WebSocketFrame;
 import io.synod.udp.address.PeerAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -17,8 +18,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +35,6 @@ public final class WebSocketHandshake {
     private static final int HEADERS_MAX = 100;
     private static final int INTERIM_ANSWERS_MAX = 10;
     private static final int TEXT_BYTES_MAX = 16 << 10;
-    private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
     /** The beginning of an answer. The names of its headers are in lower case. */
     private record Head(int status, Map<String, String> headers) {}
@@ -165,21 +163,12 @@ public final class WebSocketHandshake {
                     learner + " answers " + head.status + (body.isBlank() ? "" : ": " + body)),
                     ProblemDetails.parse(body.getBytes(StandardCharsets.UTF_8)).type());
         }
-        if (!acceptOf(key).equals(head.headers.get("sec-websocket-accept"))
+        if (!WebSocketFrame.acceptOf(key).equals(head.headers.get("sec-websocket-accept"))
                 || !"websocket".equalsIgnoreCase(head.headers.get("upgrade"))
                 || !head.headers.getOrDefault("connection", "").matches("(?i)(.*,)?\\s*upgrade\\s*(,.*)?")
                 || !head.headers.getOrDefault("sec-websocket-extensions", "").isEmpty()
                 || !protocols.contains(head.headers.getOrDefault("sec-websocket-protocol", ""))) {
             throw new ProtocolException("it opens no WebSocket with one of the subprotocols " + protocols);
-        }
-    }
-
-    static String acceptOf(String key) {
-        try {
-            return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1")
-                    .digest((key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.connection.WebSocketFrame;
 import io.synod.udp.address.PeerAddress;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -68,7 +69,7 @@ class ClientWebSocketTests {
 
     private static String upgrade(String key) {
         return "HTTP/1.1 101 \r\nUpgrade: WebSocket\r\nConnection: keep-alive,\r\n upgrade\r\n"
-                + "Sec-WebSocket-Protocol: p\r\nsec-websocket-accept: " + WebSocketHandshake.acceptOf(key) + "\r\n\r\n";
+                + "Sec-WebSocket-Protocol: p\r\nsec-websocket-accept: " + WebSocketFrame.acceptOf(key) + "\r\n\r\n";
     }
 
     private void send(String hex) throws IOException {
@@ -87,7 +88,7 @@ class ClientWebSocketTests {
 
     @Test
     void theKeyIsAcceptedAsInTheExampleOfTheStandard() {
-        assertThat(WebSocketHandshake.acceptOf("dGhlIHNhbXBsZSBub25jZQ==")).isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
+        assertThat(WebSocketFrame.acceptOf("dGhlIHNhbXBsZSBub25jZQ==")).isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
     }
 
     @Test

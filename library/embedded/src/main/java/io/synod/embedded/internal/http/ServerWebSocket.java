@@ -1,6 +1,7 @@
 package io.synod.embedded.internal.http;
 
 import io.synod.connection.Multiplexer;
+import io.synod.connection.WebSocketFrame;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.connection.ApplicationConnection;
 import io.synod.node.connection.Connections;
@@ -19,9 +20,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -34,19 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerWebSocket implements SubscriberSocket {
 
-    private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
-    private static final int FINAL = 0x80;
-    private static final int MASKED = 0x80;
-    private static final int CONTINUATION = 0;
-    private static final int TEXT = 1;
-    private static final int BINARY = 2;
-    private static final int CLOSE = 8;
-    private static final int PING = 9;
-    private static final int PONG = 10;
-    private static final int SHORT_BYTES_MAX = 125;
-    private static final int LENGTH_IN_2_BYTES = 126;
-    private static final int LENGTH_IN_8_BYTES = 127;
-    private static final int MASK_BYTES = 4;
     private static final int MALFORMED = 1_002;
     private static final int NO_UTF_8 = 1_007;
     private static final int TOO_LARGE = 1_009;
@@ -58,6 +43,7 @@ final class ServerWebSocket implements SubscriberSocket {
      */
     private final OutputStream out;
     private final ReentrantLock writing = new ReentrantLock();
+    private final byte[] header = new byte[WebSocketFrame.HEADER_BYTES_MAX];
     private volatile @Nullable Subscriber subscriber;
     private volatile boolean closeSent;
 
@@ -115,19 +101,10 @@ final class ServerWebSocket implements SubscriberSocket {
             exchange.setHeader("Sec-WebSocket-Protocol", protocol);
         }
         exchange.setHeader("Sec-WebSocket-Accept",
-                acceptOf(Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"))));
+                WebSocketFrame.acceptOf(Objects.requireNonNull(exchange.requestHeader("Sec-WebSocket-Key"))));
         exchange.upgrade("websocket");
         exchange.connection().allowSilence();
         return new ServerWebSocket(exchange.connection(), request.application());
-    }
-
-    private static String acceptOf(String key) {
-        try {
-            return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1")
-                    .digest((key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
-        }
     }
 
     private void listen(Subscriber started, long endNanosMax) throws InterruptedException {
@@ -152,36 +129,36 @@ final class ServerWebSocket implements SubscriberSocket {
             throws IOException {
         DataInputStream in = new DataInputStream(connection.in());
         ByteBuffer message = ByteBuffer.allocate(messages == null ? 0 : Multiplexer.MESSAGE_BYTES_MAX);
-        int expected = BINARY;
+        byte[] lengthBytes = new byte[Long.BYTES];
+        int expected = WebSocketFrame.BINARY;
         while (true) {
-            int first = in.readUnsignedByte();
-            int opcode = first - FINAL;
-            int length = in.readUnsignedByte() - MASKED;
-            if (length >= 0 && messages != null && (first & ~FINAL) == expected) {
-                long bytes = length == LENGTH_IN_8_BYTES ? in.readLong()
-                        : length == LENGTH_IN_2_BYTES ? in.readUnsignedShort() : length;
-                if (bytes < 0 || bytes > message.remaining()) {
+            var frame = new WebSocketFrame(in.readByte(), in.readByte());
+            int opcode = frame.opcode();
+            if (!frame.isValid(true) || (opcode == WebSocketFrame.CONTINUATION && opcode != expected)) {
+                return fail(MALFORMED, "a frame breaks RFC 6455");
+            }
+            if (!frame.isControl() && (messages == null || opcode != expected)) {
+                return SubscriptionEnd.Kind.PROTOCOL_ERROR;
+            }
+            in.readFully(lengthBytes, 0, frame.lengthBytes());
+            long length = frame.readLength(ByteBuffer.wrap(lengthBytes));
+            if (messages != null && opcode == expected) {
+                if (length < 0 || length > message.remaining()) {
                     return fail(TOO_LARGE, "a message has more than " + message.capacity() + " bytes");
                 }
-                readPayload(in, message, (int) bytes);
-                expected = first >= FINAL ? BINARY : CONTINUATION;
-                if (first >= FINAL) {
+                readPayload(in, message, (int) length);
+                expected = frame.isFinal() ? WebSocketFrame.BINARY : WebSocketFrame.CONTINUATION;
+                if (frame.isFinal()) {
                     messages.accept(message.flip());
                     message.clear();
                 }
                 continue;
             }
-            if (length >= 0 && ((first & ~FINAL) == TEXT || (first & ~FINAL) == BINARY)) {
-                return SubscriptionEnd.Kind.PROTOCOL_ERROR;
-            }
-            if (opcode < CLOSE || opcode > PONG || length < 0 || length > SHORT_BYTES_MAX) {
-                return fail(MALFORMED, "a frame breaks RFC 6455");
-            }
-            byte[] payload = new byte[length];
-            readPayload(in, ByteBuffer.wrap(payload), length);
+            byte[] payload = new byte[(int) length];
+            readPayload(in, ByteBuffer.wrap(payload), payload.length);
             switch (opcode) {
-                case PING -> send(PONG, payload, true);
-                case PONG -> onPong.run();
+                case WebSocketFrame.PING -> send(WebSocketFrame.PONG, payload, true);
+                case WebSocketFrame.PONG -> onPong.run();
                 default -> {
                     return closedBy(payload);
                 }
@@ -190,15 +167,9 @@ final class ServerWebSocket implements SubscriberSocket {
     }
 
     private static void readPayload(DataInputStream in, ByteBuffer into, int length) throws IOException {
-        byte[] mask = new byte[MASK_BYTES];
-        byte[] bytes = into.array();
-        int from = into.arrayOffset() + into.position();
-        in.readFully(mask);
-        in.readFully(bytes, from, length);
-        for (int i = 0; i < length; i++) {
-            bytes[from + i] ^= mask[i % MASK_BYTES];
-        }
-        into.position(into.position() + length);
+        int mask = in.readInt();
+        in.readFully(into.array(), into.arrayOffset() + into.position(), length);
+        WebSocketFrame.putMasked(into, into.slice(into.position(), length), mask);
     }
 
     /** Judges the client's Close frame (RFC 6455, 5.5.1 and 7.4). The subscriber answers a sound one. */
@@ -230,17 +201,9 @@ final class ServerWebSocket implements SubscriberSocket {
             if (closeSent) {
                 return;
             }
-            closeSent = opcode == CLOSE;
-            out.write(FINAL | opcode);
-            if (payload.length <= SHORT_BYTES_MAX) {
-                out.write(payload.length);
-            } else if (payload.length <= Character.MAX_VALUE) {
-                out.write(LENGTH_IN_2_BYTES);
-                out.write(ByteBuffer.allocate(Short.BYTES).putShort((short) payload.length).array());
-            } else {
-                out.write(LENGTH_IN_8_BYTES);
-                out.write(ByteBuffer.allocate(Long.BYTES).putLong(payload.length).array());
-            }
+            closeSent = opcode == WebSocketFrame.CLOSE;
+            out.write(header, 0,
+                    WebSocketFrame.putHeader(ByteBuffer.wrap(header), opcode, payload.length, false).position());
             out.write(payload);
             if (atOnce) {
                 out.flush();
@@ -273,14 +236,14 @@ final class ServerWebSocket implements SubscriberSocket {
 
     @Override
     public void sendText(String frame) throws IOException {
-        send(TEXT, frame.getBytes(StandardCharsets.UTF_8), false);
+        send(WebSocketFrame.TEXT, frame.getBytes(StandardCharsets.UTF_8), false);
     }
 
     @Override
     public void sendBinary(ByteBuffer frame) throws IOException {
         byte[] payload = new byte[frame.remaining()];
         frame.get(payload);
-        send(BINARY, payload, true);
+        send(WebSocketFrame.BINARY, payload, true);
     }
 
     @Override
@@ -290,14 +253,15 @@ final class ServerWebSocket implements SubscriberSocket {
 
     @Override
     public void ping() throws IOException {
-        send(PING, new byte[0], true);
+        send(WebSocketFrame.PING, new byte[0], true);
     }
 
     @Override
     public void close(int code, String reason) throws IOException {
         byte[] text = reason.replaceAll("[^ -~]", "?").getBytes(StandardCharsets.US_ASCII);
         try {
-            send(CLOSE, ByteBuffer.allocate(Short.BYTES + text.length).putShort((short) code).put(text).array(), true);
+            send(WebSocketFrame.CLOSE,
+                    ByteBuffer.allocate(Short.BYTES + text.length).putShort((short) code).put(text).array(), true);
         } finally {
             connection.expectEnd();
         }
