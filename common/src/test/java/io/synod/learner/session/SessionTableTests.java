@@ -3,22 +3,16 @@ package io.synod.learner.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.learner.Batches;
-import io.synod.learner.RandomLog;
-import io.synod.learner.ReferenceSessions;
-import io.synod.learner.output.LearnerOutput;
 import io.synod.learner.output.SessionEnded;
 import io.synod.learner.output.SessionNeedsRenewal;
 import io.synod.learner.output.SessionOpened;
-import io.synod.learner.output.ValuesBuffered;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The section "Sessions" of {@code docs/protocol/sessions.md}, sentence by sentence. */
@@ -249,77 +243,6 @@ class SessionTableTests {
         assertThat(table.limits()).isEqualTo(SessionLimits.DEFAULT);
     }
 
-    @Test
-    void itIsWhatValueByValueReckoningSays() {
-        int[] delivered = {0};
-        for (int seed = 0; seed < 3_000; seed++) {
-            RandomLog log = new RandomLog(new SplittableRandom(seed));
-            SessionTable checked = SessionTable.ofLog(SessionLimits.DEFAULT, new LearnerRules());
-            ReferenceSessions reference = new ReferenceSessions(log.limits);
-            for (long instance = 1; instance <= 60; instance++) {
-                Batches batch = log.next(instance, reference);
-                List<String> expected = reference.take();
-                assertThat(Batches.texts(checked.apply(instance, batch.bytes())))
-                        .as("seed %d instance %d", seed, instance)
-                        .isEqualTo(expected);
-                delivered[0] += expected.size();
-            }
-        }
-        assertThat(delivered[0]).isGreaterThan(20_000);
-    }
-
-    @Test
-    void aClientsLearnerTakesAsDeliveredOnlyWhatALearnerThatKnowsTheTableDelivers() {
-        int delivered = 0;
-        int lost = 0;
-        int renewals = 0;
-        for (int seed = 0; seed < 3_000; seed++) {
-            RandomLog log = new RandomLog(new SplittableRandom(seed));
-            ClientSessions own = new ClientSessions(log.limits, new LearnerRules());
-            ReferenceSessions reference = new ReferenceSessions(log.limits);
-            List<SessionId> mine = new ArrayList<>();
-            int startsAt = 1 + seed % 20;
-            for (long instance = 1; instance <= 60; instance++) {
-                if (instance == startsAt) {
-                    for (long nonce = 0; nonce < 3; nonce++) {
-                        own.expectNonce(nonce, -nonce);
-                    }
-                }
-                Batches batch = log.next(instance, reference);
-                List<String> all = reference.take();
-                if (instance < startsAt) {
-                    batch.bytes();
-                    continue;
-                }
-                List<String> taken = Batches.texts(own.apply(instance, batch.bytes()));
-                for (LearnerOutput event : own.events()) {
-                    switch (event) {
-                        case SessionOpened opened -> mine.add(opened.session());
-                        case SessionEnded ended -> {
-                            lost += ended.certain() ? 0 : 1;
-                            assertThat(mine.remove(ended.session())).isTrue();
-                        }
-                        case SessionNeedsRenewal _ -> renewals++;
-                        case ValuesBuffered _ -> {}
-                        default -> throw new AssertionError(event);
-                    }
-                }
-                // Without the index, which a client's learner knows only at times, and then rightly; and of values with
-                // a key it knows that their turn came.
-                List<String> allNumbers = reference.turns();
-                for (String text : taken) {
-                    assertThat(text.contains("@-1=") ? allNumbers : all)
-                            .as("seed %d instance %d", seed, instance)
-                            .contains(text.contains("@-1=") ? withoutIndex(text) : text);
-                }
-                delivered += taken.size();
-            }
-        }
-        assertThat(delivered).isGreaterThan(2_000);
-        assertThat(lost).isGreaterThan(100);
-        assertThat(renewals).isGreaterThan(100);
-    }
-
     /**
      * Idle sessions, more than half of the smallest table: with an eighth of it opened each asks once, then all are
      * quiet.
@@ -359,9 +282,5 @@ class SessionTableTests {
     private static List<SessionId> asks(ClientSessions table) {
         return table.events().stream().filter(SessionNeedsRenewal.class::isInstance)
                 .map(event -> ((SessionNeedsRenewal) event).session()).toList();
-    }
-
-    private static String withoutIndex(String text) {
-        return text.replaceAll("@-?\\d+", "");
     }
 }

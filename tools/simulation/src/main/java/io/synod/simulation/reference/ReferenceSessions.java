@@ -74,6 +74,7 @@ public final class ReferenceSessions {
     /** By key, the instance in which a value last took the key. */
     private final Map<Bytes, Long> takenIn = new HashMap<>();
     private final Map<Slot, Long> retries = new HashMap<>();
+    private final List<Delivery> passedOver = new ArrayList<>();
 
     ReferenceSessions(Checks checks) {
         this.streams = new ReferenceStreams(checks);
@@ -105,6 +106,22 @@ public final class ReferenceSessions {
         return waiting;
     }
 
+    /** The values that were next in their sessions in the last instance, and delivered nothing. */
+    List<Delivery> passedOver() {
+        return passedOver;
+    }
+
+    /** The open sessions, the oldest first. */
+    List<SessionId> ids() {
+        return List.copyOf(sessions.keySet());
+    }
+
+    /** Returns the number that a session expects next; 1 if the session is not open. */
+    long next(SessionId id) {
+        Session session = sessions.get(id);
+        return session == null ? 1 : session.next;
+    }
+
     /** How many sessions are open. */
     public int size() {
         return sessions.size();
@@ -118,30 +135,41 @@ public final class ReferenceSessions {
     /** Takes the next instance and returns what it delivers, by index. */
     public List<Delivery> apply(long instance, Bytes batch) {
         List<Delivery> deliveries = new ArrayList<>();
+        begin(instance);
+        noteLevel(batch);
+        EntryReader reader = new EntryReader(batch, Levels.OLDEST);
+        for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
+            applyEntry(entry, reader.ordinal(), deliveries);
+        }
+        return deliveries;
+    }
+
+    /** Begins the next instance. */
+    void begin(long instance) {
         now = instance;
         judgements.clear();
         retries.clear();
-        noteLevel(batch);
+        passedOver.clear();
         keys.values().removeIf(used -> instance - used > limits.expiryInstances());
         sessions.values().removeIf(session -> instance - session.usedAt > limits.expiryInstances());
-        EntryReader reader = new EntryReader(batch, Levels.OLDEST);
-        for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
-            switch (entry) {
-                case LogEntry.LevelMark _, LogEntry.Timestamp _, LogEntry.Members _, LogEntry.OtherSessions _ -> {}
-                case LogEntry.Erasure _, LogEntry.RetentionChange _ -> {}
-                case LogEntry.Genesis genesis -> {
-                    if (instance == 1 && reader.ordinal() == 0) {
-                        limits = genesis.limits();
-                    }
+    }
+
+    /** Takes the next entry of the instance, and adds to what the instance has delivered. */
+    void applyEntry(LogEntry entry, int ordinal, List<Delivery> deliveries) {
+        switch (entry) {
+            case LogEntry.LevelMark _, LogEntry.Timestamp _, LogEntry.Members _, LogEntry.OtherSessions _ -> {}
+            case LogEntry.Erasure _, LogEntry.RetentionChange _ -> {}
+            case LogEntry.Genesis genesis -> {
+                if (now == 1 && ordinal == 0) {
+                    limits = genesis.limits();
                 }
-                case LogEntry.OpenSession opening -> open(opening, new SessionId(instance, reader.ordinal()));
-                case LogEntry.RenewSession renewal -> use(renewal.session(), instance);
-                case LogEntry.CloseSession closing -> sessions.remove(closing.session());
-                case LogEntry.Values values -> deliver(values, null, deliveries);
-                case LogEntry.KeyedValue keyed -> deliver(keyed.value(), keyed.key(), deliveries);
             }
+            case LogEntry.OpenSession opening -> open(opening, new SessionId(now, ordinal));
+            case LogEntry.RenewSession renewal -> use(renewal.session(), now);
+            case LogEntry.CloseSession closing -> sessions.remove(closing.session());
+            case LogEntry.Values values -> deliver(values, null, deliveries);
+            case LogEntry.KeyedValue keyed -> deliver(keyed.value(), keyed.key(), deliveries);
         }
-        return deliveries;
     }
 
     private void noteLevel(Bytes batch) {
@@ -197,12 +225,11 @@ public final class ReferenceSessions {
         }
         long number = values.firstNumber();
         for (Bytes value : ValueBlocks.valuesIn(values.body())) {
-            if (number >= session.next && number < session.next + session.window) {
+            if (number == session.next) {
+                session.buffered.remove(number);
+                deliver(values.session(), session, new Value(value, key), deliveries);
+            } else if (number > session.next && number < session.next + session.window) {
                 session.buffered.putIfAbsent(number, new Value(value, key));
-            }
-            Value next = session.buffered.remove(session.next);
-            if (next != null) {
-                deliver(values.session(), session, next, deliveries);
             }
             number++;
         }
@@ -220,6 +247,9 @@ public final class ReferenceSessions {
         List<Bytes> delivered = append != null && value.key != null
                 ? takeTurn(append, value.bytes, value.key, new LogPosition(now, deliveries.size()))
                 : value.key == null || isFirst(value.key) ? List.of(value.bytes) : List.of();
+        if (delivered.isEmpty()) {
+            passedOver.add(new Delivery(id, session.next, value.bytes, append != null));
+        }
         for (Bytes one : delivered) {
             streams.delivered(one, new LogPosition(now, deliveries.size()));
             deliveries.add(new Delivery(id, session.next, one, append != null));
