@@ -4,6 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.boot.submit.JsonTrees;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
@@ -126,7 +127,7 @@ final class JsonSubmitFormat implements SubmitFormat {
         members.put("problem", problem.type().uri().toString().substring(ProblemType.PREFIX.length()));
         members.put("detail", problem.getMessage());
         members.putAll(problem.properties());
-        return JsonMapper.shared().writeValueAsString(members).substring(1);
+        return RecordJson.text(members).substring(1);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.synod.node.http.Call;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.RecordJson;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.Set;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers the groups of health, without details, at the main port of a service that has a management port. Commands and
@@ -32,7 +32,7 @@ record MainPortProbes(HealthEndpoint health) implements Handler {
         }
         Status status = group.getStatus();
         boolean isDown = status.equals(Status.DOWN) || status.equals(Status.OUT_OF_SERVICE);
-        byte[] json = JsonMapper.shared().writeValueAsBytes(Map.of("status", status.getCode()));
+        byte[] json = RecordJson.bytes(Map.of("status", status.getCode()));
         request.begin(isDown ? HttpURLConnection.HTTP_UNAVAILABLE : HttpURLConnection.HTTP_OK, Call.JSON, json.length)
                 .write(json);
     }
