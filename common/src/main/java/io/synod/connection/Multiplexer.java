@@ -1,14 +1,15 @@
 package io.synod.connection;
 
 import io.synod.protocol.ProtocolLimits;
+import io.synod.runtime.thread.PeriodicTask;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +95,7 @@ public final class Multiplexer {
     private final AtomicLong opened = new AtomicLong();
     private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
     private volatile @Nullable Thread writer;
+    private volatile boolean isBeatDue = true;
     private volatile @Nullable Channel lastOpened;
     /** Is set once the first heartbeat is sent. */
     private volatile @Nullable Sink sink;
@@ -192,23 +194,30 @@ public final class Multiplexer {
     /** Sends frames and heartbeats until the connection has ended, and then the frames that were queued before. */
     public void write(Sink to) throws IOException, InterruptedException {
         writer = Thread.currentThread();
-        long beatNanos = System.nanoTime();
+        // A virtual thread's wait with a limit would wake the JDK's timer thread for every message.
+        try (PeriodicTask beats = new PeriodicTask("synod-heartbeat")) {
+            beats.start(() -> {
+                isBeatDue = true;
+                flush();
+            }, Duration.ofNanos(HEARTBEAT_NANOS), Duration.ofNanos(HEARTBEAT_NANOS));
+            sendUntilEnded(to);
+        }
+    }
+
+    private void sendUntilEnded(Sink to) throws IOException, InterruptedException {
         while (isOpen() || !frames.isEmpty() || sending.isLocked()) {
             sending.lockInterruptibly();
             try {
-                if (System.nanoTime() - beatNanos >= 0) {
-                    beatNanos = System.nanoTime() + HEARTBEAT_NANOS;
+                if (isBeatDue) {
+                    isBeatDue = false;
                     put(new Frame(HEARTBEAT, 0, own.heartbeat()), outgoing);
-                    // A virtual thread's wait with a limit would wake the JDK's timer thread for every message.
-                    CompletableFuture.delayedExecutor(HEARTBEAT_NANOS, TimeUnit.NANOSECONDS, Runnable::run)
-                            .execute(this::flush);
                 }
                 sendMessage(to);
                 sink = to;
             } finally {
                 sending.unlock();
             }
-            if (frames.isEmpty() && isOpen() && System.nanoTime() - beatNanos < 0) {
+            if (frames.isEmpty() && isOpen() && !isBeatDue) {
                 Channel.park(Long.MAX_VALUE);
             }
         }
