@@ -5,3 +5,4 @@
 @NullMarked
 package io.synod.connection;
 
+import org.jspecify.annotations.NullMarked;
