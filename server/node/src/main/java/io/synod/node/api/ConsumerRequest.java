@@ -8,7 +8,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.policy.ownership.ConsumerCall;
 import io.synod.node.problem.ProblemException;
-import io.synod.node.reading.LogCursor;
+import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.StreamChecks;
@@ -147,7 +147,7 @@ record ConsumerRequest(Request request, LearnerPart learner) {
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();
         LogPosition position = text.equals("earliest") ? log.cluster().keptPosition(LogPosition.NOWHERE)
-                : new LogCursor(log, ReadRequest.of(ReadParameters.startOf(text), LogId.UNKNOWN, List.of()), false)
+                : new ReadCursor(log, ReadRequest.of(ReadParameters.startOf(text), LogId.UNKNOWN, List.of()), false)
                         .position();
         ReadProblems.requireSameLog(log, request.find("log"), position);
         return withinTheLog(log.cluster().keptPosition(position));

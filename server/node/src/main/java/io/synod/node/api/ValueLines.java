@@ -10,7 +10,7 @@ import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
-import io.synod.node.reading.LogCursor;
+import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
@@ -55,14 +55,14 @@ final class ValueLines {
      * @param to the last instance
      * @param limit how many values at most
      */
-    record Range(LogCursor cursor, long to, long limit) {
+    record Range(ReadCursor cursor, long to, long limit) {
 
         static Range of(ReadParameters given, DeliveredLog log) {
             boolean follow = given.flag("follow");
             // A log that grows faster than it is read would have no end.
             long to = given.number("to", follow ? Long.MAX_VALUE : log.last(), 1, Long.MAX_VALUE);
-            LogCursor cursor =
-                    new LogCursor(log, given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST), false);
+            ReadCursor cursor =
+                    new ReadCursor(log, given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST), false);
             long limit = given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
             cursor.fence().admitDelivered();
             cursor.requireSameLog();
@@ -116,7 +116,7 @@ final class ValueLines {
     private final class Writer extends ValueMaker {
 
         private final Range range;
-        private final LogCursor cursor;
+        private final ReadCursor cursor;
         private final Request request;
         private final ReaderBudget.Hold hold;
         private final Queue<Line> lines = new ArrayDeque<>();

@@ -70,7 +70,7 @@ public final class BinaryPages {
     }
 
     private LogPage read(PageRequest request, long seen) {
-        LogCursor cursor = new LogCursor(log, request.read(), request.isNewestFirst());
+        ReadCursor cursor = new ReadCursor(log, request.read(), request.isNewestFirst());
         cursor.requireSameLog();
         cursor.fence().admitDelivered();
         LogPosition from = cursor.seeksEarliest() ? null : cursor.position();

@@ -65,7 +65,7 @@ public final class ValuePages {
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
         ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
-        LogCursor cursor = new LogCursor(log, request, backwards);
+        ReadCursor cursor = new ReadCursor(log, request, backwards);
         cursor.requireSameLog();
         cursor.fence().admitDelivered();
         Reader reader = new Reader(cursor, limit);
@@ -139,7 +139,7 @@ public final class ValuePages {
     /** Reads the values of one page. */
     private final class Reader extends ValueMaker {
 
-        private final LogCursor cursor;
+        private final ReadCursor cursor;
         private final int limit;
         /** An erasure hides its values only once its instance counts as delivered. */
         private final long lastErasure = Math.min(log.erasures().newest(), log.last());
@@ -149,7 +149,7 @@ public final class ValuePages {
         /** The log's last instance when the latest read forwards began. */
         private long lastBeforeRead = Long.MAX_VALUE;
 
-        Reader(LogCursor cursor, int limit) {
+        Reader(ReadCursor cursor, int limit) {
             this.cursor = cursor;
             this.limit = limit;
         }

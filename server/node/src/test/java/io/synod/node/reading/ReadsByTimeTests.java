@@ -70,7 +70,7 @@ class ReadsByTimeTests {
     void aReadFromATimeThatTheLogHasNotReachedGetsNothingEarlierAndThenEverything() {
         DeliveredLog log = new DeliveredLog(16, Long.MAX_VALUE);
         append(log, 10);
-        LogCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
+        ReadCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
         LongStream.of(20, UNTIMED, 49, 50, 48, 60).forEach(millis -> append(log, millis));
 
         List<Long> read = new ArrayList<>();
@@ -141,7 +141,7 @@ class ReadsByTimeTests {
         DeliveredLog log = new DeliveredLog(4, Long.MAX_VALUE);
         LongStream.of(10, 20, UNTIMED, UNTIMED, UNTIMED, UNTIMED, 70).forEach(millis -> append(log, millis));
 
-        LogCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
+        ReadCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
 
         assertThat(start.position().instance()).isEqualTo(log.first()).isEqualTo(4);
         assertThat(start.seeksEarliest()).as("so the reader is told that values may be missing").isTrue();

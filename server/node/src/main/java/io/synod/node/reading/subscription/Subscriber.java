@@ -7,7 +7,7 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryBatch;
-import io.synod.node.reading.LogCursor;
+import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.protocol.Bytes;
@@ -47,7 +47,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private final CountDownLatch answered = new CountDownLatch(1);
     private final CountDownLatch gone = new CountDownLatch(1);
 
-    private final LogCursor cursor;
+    private final ReadCursor cursor;
     private long pingDueNanos;
     private volatile long pongNanos = System.nanoTime();
     private volatile long instance;

@@ -8,7 +8,7 @@ import io.synod.cluster.property.PropertyValues;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.problem.ProblemException;
-import io.synod.node.reading.LogCursor;
+import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.protocol.read.ReadRequest;
@@ -88,7 +88,7 @@ public final class Subscribers implements AutoCloseable {
      * @throws ProblemException if its epoch has ended or it names another log, or if there is no place
      */
     public Subscription admit(ReadRequest request, boolean progress) {
-        return admit(new Subscription(new LogCursor(log, request, false), progress));
+        return admit(new Subscription(new ReadCursor(log, request, false), progress));
     }
 
     private Subscription admit(Subscription subscription) {

@@ -2,7 +2,7 @@ package io.synod.node.reading.subscription;
 
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
-import io.synod.node.reading.LogCursor;
+import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.protocol.read.ReadStart;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param progress whether to say up to where everything was sent, when there is nothing more to send
  */
-public record Subscription(LogCursor cursor, boolean progress) {
+public record Subscription(ReadCursor cursor, boolean progress) {
 
     /**
      * Reads the query of a WebSocket; a ticket in it was taken before.
@@ -22,6 +22,6 @@ public record Subscription(LogCursor cursor, boolean progress) {
     public static Subscription of(Map<String, String[]> query, DeliveredLog log) {
         ReadParameters given = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket",
                 "consumer", "epoch");
-        return new Subscription(new LogCursor(log, given.read(ReadStart.Edge.LATEST), false), given.flag("progress"));
+        return new Subscription(new ReadCursor(log, given.read(ReadStart.Edge.LATEST), false), given.flag("progress"));
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * formats and their waits. A read throws as {@link DeliveredLog#read} does, and a {@link ProblemException} if it is
  * fenced or belongs at another learner. One thread at a time uses it.
  */
-public final class LogCursor {
+public final class ReadCursor {
 
     private final DeliveredLog log;
     private final ReadRequest request;
@@ -45,7 +45,7 @@ public final class LogCursor {
     private long first;
 
     /** @throws ProblemException if the start cannot be found here */
-    public LogCursor(DeliveredLog log, ReadRequest request, boolean isNewestFirst) {
+    public ReadCursor(DeliveredLog log, ReadRequest request, boolean isNewestFirst) {
         this.log = log;
         this.request = request;
         this.streams = filterOf(request.streams());
