@@ -28,6 +28,7 @@ open module synod.common {
     exports io.synod.cluster.property to synod.client, synod.embedded, synod.node,
             synod.spring.boot.starter, synod.storage;
     exports io.synod.connection to synod.client, synod.embedded, synod.node;
+    exports io.synod.consumer to synod.client, synod.spring.boot.starter;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.decision to synod.client, synod.embedded, synod.node, synod.storage;
@@ -43,7 +44,7 @@ open module synod.common {
     exports io.synod.proposer.pipeline to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.proposer.queue to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.proposer.setup to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.protocol to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.protocol to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.protocol.codec to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.entry to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.membership to synod.client, synod.embedded, synod.node, synod.storage;

@@ -114,7 +114,11 @@ public final class ConsumerClaim<T> implements AutoCloseable {
      */
     public void move(@Nullable Position to) {
         requireNotLost();
-        moves.moveTo(to);
+        if (to == null) {
+            moves.clear();
+        } else {
+            moves.moveTo(to, false);
+        }
     }
 
     /**
@@ -125,7 +129,10 @@ public final class ConsumerClaim<T> implements AutoCloseable {
      */
     public void reached(Position next, boolean hasHandled) {
         requireNotLost();
-        moves.reached(next, hasHandled);
+        if (hasHandled) {
+            var unused = moves.advance(next, () -> {});
+        }
+        moves.keepUp(next, false);
     }
 
     /** Returns whether a value was parked, or is the last one that an operator has skipped. */

@@ -1,30 +1,27 @@
 package io.synod;
 
-import io.synod.internal.read.ConsumerMachine;
-import io.synod.internal.read.ConsumerMachine.Step;
-import io.synod.protocol.LogPosition;
+import io.synod.consumer.ConsumerLoop;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the steps that a {@link ConsumerMachine} decides during one claim, on the calling thread. */
-final class ConsumerRun<T> {
+/** Runs the loop for {@link LogConsumer#process} during one claim, on the calling thread. A failure ends the run. */
+final class ConsumerRun<T> extends ConsumerLoop<Position, StreamEntry<byte[]>> {
+
+    private static final Duration WAIT = Duration.ofMillis(200);
 
     private final ConsumerClaim<T> claim;
-    private final ConsumerMachine<LogPosition> machine;
     private final LogReader<T> reader;
     private final Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> handler;
     private @Nullable StreamEntry<byte[]> entry;
-    private @Nullable Append<? extends T> result;
     private boolean hasHandlerFailed;
 
     ConsumerRun(ConsumerClaim<T> claim,
             Function<? super StreamEntry<T>, ? extends @Nullable Append<? extends T>> handler) {
+        super(claim.moves, value -> value.position().next(), Log::placeOf, 1, 0);
         this.claim = claim;
-        this.machine = claim.moves.machine;
         this.reader = claim.follow(claim.position());
         this.handler = handler;
     }
@@ -33,7 +30,8 @@ final class ConsumerRun<T> {
     @Nullable
     ConflictException toTheEnd() throws InterruptedException {
         try {
-            follow();
+            follow(claim.moves.stored());
+            claim.moves.flush();
             return null;
         } catch (InterruptedException e) {
             claim.keeper.stop();
@@ -44,9 +42,9 @@ final class ConsumerRun<T> {
             if (!hasHandlerFailed && e instanceof ConflictException conflict && claim.isLost()) {
                 return conflict;
             }
-            if (!hasHandlerFailed && !claim.keeper.isStopping() && !Thread.currentThread().isInterrupted()) {
+            if (!hasHandlerFailed && !claim.moves.isStopping()) {
                 // If a result is refused, for its size for example, an operator can skip the value that it is for.
-                claim.failed(result == null ? null : entry, e, 1);
+                claim.failed(claim.moves.result == null ? null : entry, e, 1);
             }
             if (!(e instanceof SynodException)) {
                 store(e::addSuppressed);
@@ -57,56 +55,56 @@ final class ConsumerRun<T> {
 
     private void store(Consumer<SynodException> onFailure) {
         try {
-            claim.moves.finish();
+            claim.moves.flush();
         } catch (SynodException e) {
             onFailure.accept(e);
         }
     }
 
-    private void follow() throws InterruptedException {
-        Step<LogPosition> step = machine.start();
-        while (!(step instanceof Step.End<LogPosition>)) {
-            step = switch (step) {
-                case Step.Poll<LogPosition> poll -> poll(poll.waitNanos());
-                case Step.Handle<LogPosition> handle -> handle(handle.pauseNanos());
-                case Step.AskReached<LogPosition> unused -> askReached();
-                case Step.Move<LogPosition> move ->
-                        claim.moves.attempt(move, move.withResult() ? Objects.requireNonNull(result) : Append.empty());
-                case Step.Fail<LogPosition> unused -> throw new IllegalStateException("a move that fails throws");
-                case Step.End<LogPosition> end -> end;
-            };
-        }
-    }
-
-    private Step<LogPosition> poll(long waitNanos) throws InterruptedException {
-        result = null;
+    private static void requireNoInterrupt() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        if (claim.keeper.isStopping() || claim.moves.hasDroppedEpoch()) {
-            return machine.finish(System.nanoTime());
-        }
-        StreamEntry<byte[]> next = reader.pollEncoded(Duration.ofNanos(waitNanos));
-        entry = next;
-        return machine.onPolled(next == null ? null : claim.moves.admit(next.position().next()), System.nanoTime());
     }
 
-    private Step<LogPosition> askReached() {
-        result = null;
-        Position reached = claim.moves.hasDroppedEpoch() ? null : reader.position();
-        return machine.onReached(reached == null ? null : claim.moves.admit(reached), System.nanoTime());
+    @Override
+    protected boolean goesOn() throws InterruptedException {
+        requireNoInterrupt();
+        return !claim.keeper.isStopping() && !claim.moves.hasDroppedEpoch();
     }
 
-    private Step<LogPosition> handle(long pauseNanos) throws InterruptedException {
-        LockSupport.parkNanos(pauseNanos);
-        if (!claim.awaitHeld()) {
-            claim.requireNotLost();
-            return machine.finish(System.nanoTime());
-        }
-        StreamEntry<byte[]> value = Objects.requireNonNull(entry);
+    @Override
+    protected List<StreamEntry<byte[]>> poll(int countMax) throws InterruptedException {
+        entry = reader.pollEncoded(WAIT);
+        return entry == null ? List.of() : List.of(entry);
+    }
+
+    @Override
+    protected @Nullable Position position() {
+        // The result is in the log by now, so a later failure does not concern its value.
+        claim.moves.result = null;
+        return claim.moves.hasDroppedEpoch() ? null : reader.position();
+    }
+
+    @Override
+    protected boolean awaitHeld() throws InterruptedException {
+        requireNoInterrupt();
+        boolean isHeld = claim.awaitHeld();
+        claim.requireNotLost();
+        return isHeld;
+    }
+
+    @Override
+    protected boolean isPassed(StreamEntry<byte[]> value) {
+        return claim.isPassed(value.position());
+    }
+
+    @Override
+    protected void handle(List<StreamEntry<byte[]>> values) {
+        StreamEntry<byte[]> value = values.getFirst();
         claim.handling(value);
         try {
-            result = claim.isPassed(value.position()) ? null : handler.apply(reader.decoded(value));
+            claim.moves.result = handler.apply(reader.decoded(value));
         } catch (Throwable e) {
             hasHandlerFailed = true;
             claim.failed(value, e, 1);
@@ -116,6 +114,5 @@ final class ConsumerRun<T> {
             throw e;
         }
         claim.handled();
-        return machine.onHandled(result != null, System.nanoTime());
     }
 }

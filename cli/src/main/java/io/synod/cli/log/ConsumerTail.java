@@ -3,6 +3,8 @@ package io.synod.cli.log;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.consumer.ConsumerLoop;
+import io.synod.consumer.PacedCursor;
 import io.synod.internal.Failure;
 import io.synod.internal.read.ClaimKeeper;
 import io.synod.internal.read.ClaimMachine;
@@ -17,6 +19,8 @@ import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.outcome.AppendOutcome;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +29,18 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerTail {
 
     private static final long LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(StreamLimits.LEASE_MILLIS_DEFAULT);
+    /** A signal ends the run after one read, and a standby should not wait long for that. */
+    private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Ends the run. After a {@link CommandFailure} the printer would wait again at each other learner. */
+    private static final class Lapsed extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        Lapsed(String message) {
+            super(message);
+        }
+    }
 
     private final StreamClient client;
     private final ConsumerClient consumer;
@@ -67,7 +83,7 @@ final class ConsumerTail {
                 tell("the consumer '" + consumer.name() + "' was taken over, or a value was skipped");
                 former = keeper;
             }
-        } catch (ConsumerProgress.Lapsed e) {
+        } catch (Lapsed e) {
             throw new CommandFailure(ExitStatus.UNREACHABLE, String.valueOf(e.getMessage()), e);
         } catch (Failure e) {
             throw new CommandFailure(ExitStatus.REFUSED, String.valueOf(e.getMessage()), e);
@@ -115,25 +131,19 @@ final class ConsumerTail {
 
     /** Returns false if the claim is lost before the end. */
     private boolean printsToTheEnd(ClaimKeeper keeper, String from) throws IOException, InterruptedException {
-        ConsumerProgress progress =
-                new ConsumerProgress(client, consumer.name(), keeper, options.follow() ? Long.MAX_VALUE : LEASE_NANOS);
-        feed.restart(progress.from(from), consumer.name(), progress.epoch());
-        LogPrinter printer = new LogPrinter(feed, options, lines, err);
+        ConsumerView granted = keeper.granted();
+        LogPosition stored = granted == null ? client.positionOf(consumer.name()) : granted.position();
+        long epoch = keeper.ask(ClaimMachine::epoch);
+        feed.restart(stored.isNowhere() ? from : stored.toString(), consumer.name(), epoch);
         try {
-            try {
-                printer.run(progress);
-            } catch (CancellationException _) {
-                // A signal has come, and what was printed is still to be stored.
-            }
-            progress.store();
+            new Run(client.cursor(consumer.name(), stored, epoch), keeper).toTheEnd();
             return true;
         } catch (Failure.Fenced e) {
             feed.feed().close();
-            if (printer.left() == 0) {
+            if (options.limit() == 0) {
                 throw new CommandFailure(ExitStatus.REFUSED, "nothing was written: the consumer '" + consumer.name()
                         + "' was taken over or moved by another", e);
             }
-            options = new LogPrinter.Options(options.follow(), printer.left(), options.format());
             return false;
         }
     }
@@ -148,5 +158,79 @@ final class ConsumerTail {
     private void tell(String news) {
         err.println("synod: " + ControlCharacters.escape(Bytes.ofUtf8(news)).utf8());
         err.flush();
+    }
+
+    /** The loop during one claim. A batch is all that one read brings. */
+    private final class Run extends ConsumerLoop<LogPosition, LogPrinter.Value> {
+
+        private final LogPrinter printer = new LogPrinter(feed, options, lines, err);
+        private final List<LogPrinter.Value> unprinted = new ArrayList<>();
+        private final PacedCursor<LogPosition> cursor;
+        private final ClaimKeeper keeper;
+        private @Nullable LogPosition reached;
+
+        Run(PacedCursor<LogPosition> cursor, ClaimKeeper keeper) {
+            super(cursor, last -> new LogPosition(last.instance(), last.index() + 1), at -> at, Integer.MAX_VALUE, 0);
+            this.cursor = cursor;
+            this.keeper = keeper;
+        }
+
+        void toTheEnd() throws IOException, InterruptedException {
+            try {
+                printer.run(unprinted::add, () -> follow(cursor.stored()));
+            } catch (CancellationException _) {
+                // A signal has come, and what was printed is still to be stored.
+            }
+            if (reached != null) {
+                cursor.moveTo(reached, false);
+            }
+        }
+
+        private void requireRunning() {
+            keeper.requireNotLost();
+            if (keeper.isStopping()) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        protected boolean goesOn() {
+            return printer.hasMore() || !unprinted.isEmpty();
+        }
+
+        @Override
+        protected List<LogPrinter.Value> poll(int countMax) throws InterruptedException {
+            requireRunning();
+            printer.read(WAIT_NANOS);
+            return List.copyOf(unprinted);
+        }
+
+        @Override
+        protected @Nullable LogPosition position() {
+            reached = printer.next() == null ? reached : printer.next();
+            return reached;
+        }
+
+        @Override
+        protected boolean awaitHeld() throws InterruptedException {
+            if (!keeper.awaitHeld(options.follow() ? Long.MAX_VALUE : LEASE_NANOS)) {
+                requireRunning();
+                throw new Lapsed(
+                        "the lease of the consumer '" + consumer.name() + "' has ended, and no learner renews it");
+            }
+            return true;
+        }
+
+        @Override
+        protected void handle(List<LogPrinter.Value> values) {
+            LogPrinter.Value first = values.getFirst();
+            keeper.onHandling(new LogPosition(first.instance(), first.index()),
+                    first.labels().streams().stream().findFirst().orElse(""));
+            values.forEach(printer::write);
+            printer.flush();
+            unprinted.clear();
+            options = new LogPrinter.Options(options.follow(), printer.left(), options.format());
+            keeper.onHandled();
+        }
     }
 }

@@ -21,8 +21,8 @@ import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,22 +47,13 @@ final class LogPrinter implements LogFeed.Consumer {
      */
     record Options(boolean follow, long limit, ValueFormat format) {}
 
-    /** Is told how far the log is printed. */
-    @FunctionalInterface
-    interface Progress {
-        /** @param printed whether values were printed since the last call */
-        void reached(LogPosition next, boolean printed) throws InterruptedException;
+    /** A value that is to be printed. */
+    record Value(long instance, int index, SessionId session, long number, Bytes bytes, long millis, Labels labels,
+            boolean isErased) {}
 
-        /** Is called before each read. What it throws ends the printing. */
-        default void requireRunning() {}
-
-        /** Returns how long one read may wait. */
-        default long waitNanos() {
-            return WAIT_NANOS;
-        }
-
-        /** Is called before the first value of a read is printed, and may wait or throw. */
-        default void printing(LogPosition first, List<String> streams) {}
+    /** Reads while {@link #hasMore} says so. It is run again when another learner takes over. */
+    interface Reading {
+        void run() throws InterruptedException;
     }
 
     private final LearnerFeed source;
@@ -71,23 +62,15 @@ final class LogPrinter implements LogFeed.Consumer {
     private final PrintWriter err;
     /** A new connection begins at a position, so its learner does not know the time at which printing begins. */
     private final @Nullable TimeGate gate;
-    private Progress progress = (_, _) -> {};
+    private Consumer<Value> sink = this::write;
     private long left;
     private SessionId session = new SessionId(0, 0);
     private long number;
     private long millis;
     private Labels labels = Labels.NONE;
 
-    /**
-     * The values of an append share a session and a number. These are those of the last value that was printed, since
-     * the limit splits no append.
-     */
-    private @Nullable SessionId printedSession;
-
-    private long printedNumber;
-
-    /** Follows the last value that was printed; null if none was since the progress was told. */
-    private @Nullable LogPosition printed;
+    /** The last value for the sink. The limit splits no append, whose values share a session and a number. */
+    private @Nullable Value last;
 
     private boolean atEnd;
     private boolean answered;
@@ -112,13 +95,22 @@ final class LogPrinter implements LogFeed.Consumer {
      *
      * @throws CommandFailure if the learner lacks what was asked for, or if it fails and no other takes over
      */
-    void run(Progress listener) throws IOException, InterruptedException {
-        progress = listener;
+    void run() throws IOException, InterruptedException {
+        run(this::write, () -> {
+            while (hasMore()) {
+                read(WAIT_NANOS);
+            }
+        });
+    }
+
+    /** Runs the caller's own loop, which gets the values and decides when to {@link #write} them. */
+    void run(Consumer<Value> values, Reading reading) throws IOException, InterruptedException {
+        sink = values;
         while (true) {
             try {
                 // A learner that takes over before the first value may have retained another part of the log.
                 tellIfIncomplete();
-                print();
+                print(reading);
                 return;
             } catch (CommandFailure e) {
                 boolean isOfLearner = e.status() == ExitStatus.UNREACHABLE || e.status() == ExitStatus.FAILED;
@@ -190,25 +182,39 @@ final class LogPrinter implements LogFeed.Consumer {
         tell("has dropped the beginning of the log, so earlier values may be missing");
     }
 
-    private void print() throws IOException, InterruptedException {
+    boolean hasMore() {
+        return left > 0 && (options.follow || !atEnd);
+    }
+
+    void read(long waitNanos) throws InterruptedException {
+        if (source.feed().read(waitNanos, this)) {
+            answered = true;
+            breaks = 0;
+            told = told.startsWith(PAUSED) ? told : "";
+            flush();
+        } else if (source.isOutrun() && source.hasSuccessor()) {
+            throw new CommandFailure(ExitStatus.UNREACHABLE,
+                    source.learner().name() + " brings nothing, while other learners go on");
+        }
+    }
+
+    void flush() {
         try {
-            while (left > 0 && (options.follow || !atEnd)) {
-                progress.requireRunning();
-                if (source.feed().read(progress.waitNanos(), this)) {
-                    answered = true;
-                    breaks = 0;
-                    told = told.startsWith(PAUSED) ? told : "";
-                    lines.flush();
-                } else if (source.isOutrun() && source.hasSuccessor()) {
-                    throw new CommandFailure(ExitStatus.UNREACHABLE,
-                            source.learner().name() + " brings nothing, while other learners go on");
-                }
-                LogPosition next = left == 0 ? printed : source.feed().next();
-                if (next != null) {
-                    progress.reached(next, printed != null);
-                }
-                printed = null;
-            }
+            lines.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns where a later run would read on; null if no learner has answered. */
+    @Nullable
+    LogPosition next() {
+        return left == 0 && last != null ? new LogPosition(last.instance, last.index + 1) : source.feed().next();
+    }
+
+    private void print(Reading reading) throws IOException, InterruptedException {
+        try {
+            reading.run();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (Failure e) {
@@ -245,37 +251,38 @@ final class LogPrinter implements LogFeed.Consumer {
 
     private void print(long instance, int index, Bytes value, boolean isErased) {
         boolean isEarly = gate != null && !gate.admits(millis);
-        if (isEarly || (left == 0 && (number != printedNumber || !session.equals(printedSession)))) {
-            number++;
-            return;
+        if (!isEarly && (left > 0 || last != null && number == last.number && session.equals(last.session))) {
+            left = Math.max(0, left - 1);
+            told = "";
+            last = new Value(instance, index, session, number, value, millis, labels, isErased);
+            sink.accept(last);
         }
-        if (printed == null) {
-            progress.printing(new LogPosition(instance, index), labels.streams());
-        }
-        left = Math.max(0, left - 1);
-        printedSession = session;
-        printedNumber = number;
-        printed = new LogPosition(instance, index + 1);
-        told = "";
+        number++;
+    }
+
+    void write(Value value) {
+        long instance = value.instance;
+        int index = value.index;
+        Bytes shown = value.isErased ? ERASED : value.bytes;
         try {
             switch (options.format) {
-                case TEXT -> lines.write(instance, index, isErased ? ERASED : value);
-                case LONG -> lines.writeLong(instance, index, isErased ? ERASED : value, millis, labels);
-                case JSON -> lines.writeJson(instance, index, session, number, value, millis, labels, isErased);
+                case TEXT -> lines.write(instance, index, shown);
+                case LONG -> lines.writeLong(instance, index, shown, value.millis, value.labels);
+                case JSON -> lines.writeJson(instance, index, value.session, value.number, value.bytes, value.millis,
+                        value.labels, value.isErased);
                 case RAW -> {
-                    if (isErased) {
+                    if (value.isErased) {
                         // An empty line would be taken for an empty value.
                         err.println("synod: the value at " + instance + ":" + index + " was erased, and is left out");
                         err.flush();
                     } else {
-                        lines.writeLine(value);
+                        lines.writeLine(value.bytes);
                     }
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        number++;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.synod.cli.log;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.consumer.PacedCursor;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
@@ -112,7 +113,7 @@ public final class StreamClient implements AutoCloseable {
      * @param epoch 0 if the consumer runs without an owner
      * @throws Failure.Fenced if the consumer is no longer this process's to move
      */
-    void move(String consumer, LogPosition from, LogPosition to, long epoch) throws InterruptedException {
+    private void move(String consumer, LogPosition from, LogPosition to, long epoch) throws InterruptedException {
         AppendOutcome outcome = submit(moving(List.of(new AtomicAppend.Move(consumer, from, to, epoch)))).join();
         if (outcome instanceof AppendOutcome.Conflicting(var _, var conflicts) && conflicts.getFirst().isFenced()) {
             throw new Failure.Fenced(describe(conflicts.getFirst()));
@@ -120,6 +121,26 @@ public final class StreamClient implements AutoCloseable {
         if (!(outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _))) {
             throw failureOf(outcome);
         }
+    }
+
+    /** Returns the cursor of a consumer that this process runs. It moves only forwards, and repeats no move. */
+    PacedCursor<LogPosition> cursor(String consumer, LogPosition start, long epoch) {
+        return new PacedCursor<LogPosition>(start.isNowhere() ? null : start, at -> at,
+                PacedCursor.Timing.A_SECOND_APART, System::nanoTime) {
+            @Override
+            protected void store(LogPosition to) {
+                LogPosition from = Objects.requireNonNullElse(stored(), start);
+                try {
+                    if (from.isBefore(to)) {
+                        move(consumer, from, to, epoch);
+                        onStored(to);
+                    }
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
+                }
+            }
+        };
     }
 
     private static AtomicAppend moving(List<AtomicAppend.Move> moves) {

@@ -139,7 +139,7 @@ public final class TailCommand implements Callable<Integer> {
                 return;
             }
             if (client == null || consumer == null) {
-                new LogPrinter(feed, options, lines, err).run((_, _) -> {});
+                new LogPrinter(feed, options, lines, err).run();
             } else {
                 Learners known = access.learners();
                 new ConsumerTail(client, new ConsumerClient(() -> feed.learnersOr(known), consumer), feed, options,

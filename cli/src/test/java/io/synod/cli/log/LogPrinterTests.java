@@ -82,7 +82,7 @@ class LogPrinterTests {
                 new LearnerFeed(new JsonCalls("learner-0", learner.address(), calls), from, List.of(), null)) {
             new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
                     new PrintWriter(err, true))
-                    .run((_, _) -> {});
+                    .run();
         } finally {
             calls.closeClient();
         }

@@ -5,9 +5,9 @@ import io.synod.Codec;
 import io.synod.Log;
 import io.synod.Position;
 import io.synod.StreamEntry;
+import io.synod.spring.container.BookmarkCursor;
 import io.synod.spring.container.Endpoint;
 import io.synod.spring.container.ListenerContainer;
-import io.synod.spring.container.PacedCursor;
 import io.synod.spring.observation.HandlerObservations;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,8 +175,8 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         ListenerContainer started = new ListenerContainer(new Endpoint(key, "the adapter '" + key + "'",
                 log.stream(names),
                 store != null ? null : () -> log.consumer(key).streams(names).lease(lease).hungAfter(hungAfter),
-                claim -> store != null ? new PacedCursor(new InStore(store, key), names.length > 0)
-                        : PacedCursor.inLog(Objects.requireNonNull(claim), null),
+                claim -> store != null ? cursorIn(store, names.length > 0)
+                        : BookmarkCursor.inLog(Objects.requireNonNull(claim), null),
                 (one, epoch) -> observations.observe(key, one, () -> sendMessage(messageOf(one.getFirst(), epoch))),
                 1, 0, hungAfter), true);
         container = started;
@@ -215,17 +215,10 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 .setHeader(RECEIVED_HEADERS, entry.headers().isEmpty() ? null : entry.headers()).build();
     }
 
-    private record InStore(MetadataStore store, String key) implements PacedCursor.Bookmark {
-
-        @Override
-        public @Nullable Position load() {
+    private BookmarkCursor cursorIn(MetadataStore store, boolean movesWhenIdle) {
+        return new BookmarkCursor(() -> {
             String stored = store.get(key);
             return stored == null ? null : Position.parse(stored);
-        }
-
-        @Override
-        public void store(Position next) {
-            store.put(key, next.toString());
-        }
+        }, next -> store.put(key, next.toString()), movesWhenIdle);
     }
 }

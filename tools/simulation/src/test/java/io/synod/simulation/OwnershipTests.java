@@ -37,7 +37,7 @@ class OwnershipTests {
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().owners).containsKeys("stood by", "fenced move", "fenced read", "reset", "deleted",
                 "set back", "skipped", "parked", "unparked", "fenced without an epoch", "passed on after the heal",
-                "moved on");
+                "moved on", "halved");
     }
 
     static Stream<Arguments> mutants() {

@@ -2,16 +2,17 @@ package io.synod.internal.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.consumer.PacedCursor;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.StreamLimits;
-import io.synod.submission.ConsumerPace;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,21 +155,25 @@ class ClaimMachineTests {
     @ParameterizedTest
     @ValueSource(ints = {1, 30, 300, StreamLimits.CONSUMERS_MAX})
     void renewalsDoNotMakeIdleConsumersMoveInARapidCycle(int consumers) {
-        ConsumerMachine<LogPosition> idle =
-                new ConsumerMachine<>(LogPosition.atStartOf(1), place -> place, new ConsumerPace(at(0)), at(0));
+        AtomicLong nowNanos = new AtomicLong(at(0));
+        AtomicLong moves = new AtomicLong();
+        PacedCursor<Long> idle =
+                new PacedCursor<Long>(1L, LogPosition::atStartOf, PacedCursor.Timing.EACH_SECOND, nowNanos::get) {
+                    @Override
+                    protected void store(Long to) {
+                        moves.incrementAndGet();
+                        onStored(to);
+                    }
+                };
         long renewals = 0;
-        long moves = 0;
         for (long millis = 0; millis < 3_600_000; millis += 200) {
             if (machine.next(at(millis)) != null) {
                 machine.onReply(done(), at(millis));
                 renewals++;
             }
-            LogPosition end = LogPosition.atStartOf(1 + consumers * (renewals + moves));
-            if (idle.onPassed(end, false, at(millis)) instanceof ConsumerMachine.Step.Move<LogPosition>) {
-                var _ = idle.onMoved(at(millis));
-                moves++;
-            }
+            nowNanos.set(at(millis));
+            idle.keepUp(1 + consumers * (renewals + moves.get()), true);
         }
-        assertThat(moves).isBetween(1L, consumers <= 300 ? 66 : renewals / 2 + 6);
+        assertThat(moves.get()).isBetween(1L, consumers <= 300 ? 66 : renewals / 2 + 6);
     }
 }

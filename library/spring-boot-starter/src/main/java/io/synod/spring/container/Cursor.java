@@ -2,10 +2,11 @@ package io.synod.spring.container;
 
 import io.synod.Position;
 import io.synod.SynodException;
+import io.synod.consumer.ConsumerCursor;
 import org.jspecify.annotations.Nullable;
 
 /** An endpoint's position during one claim. After any exception, {@link #load} comes next. For one thread. */
-public interface Cursor {
+public interface Cursor extends ConsumerCursor<Position> {
 
     /** Says that a claim is of no use, and that only another claim can help. */
     final class UselessClaimException extends SynodException {
@@ -21,19 +22,6 @@ public interface Cursor {
     @Nullable
     Position load() throws InterruptedException;
 
-    /** Runs a handler and moves to a position, atomically if this cursor can. */
-    void advance(Position next, Runnable handler);
-
     /** Runs the handler of a parked value. The caller unparks the value afterwards. */
     void retry(Position parked, Runnable handler);
-
-    /**
-     * Stores what is due, between two calls of the handler.
-     *
-     * @param searched how far the log has no further value; null if more values may be waiting
-     */
-    void keepUp(@Nullable Position searched) throws InterruptedException;
-
-    /** Stores all that is not stored yet. */
-    void flush() throws InterruptedException;
 }

@@ -7,22 +7,24 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.SynodException;
+import io.synod.consumer.ConsumerLoop;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
 
 /**
- * Gives values to an endpoint's handler during one claim. After any failure it loads the position and reads again, so
+ * Runs the loop for an endpoint during one claim. After any failure it loads the position and reads again, so
  * it never has to know whether a failed commit took effect. One thread runs it, and any thread may wake it.
  */
-final class Delivery {
+final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
 
     private static final LogAccessor logger = new LogAccessor(ListenerContainer.class);
     private static final Duration IDLE_WAIT = Duration.ofMillis(250);
@@ -34,21 +36,22 @@ final class Delivery {
     private final Cursor cursor;
     private final Activity activity;
     private final CountDownLatch stop;
-    private final Attempts attempts;
     private volatile @Nullable LogReader<byte[]> reader;
     /** The values that the handler has got in a call whose success is not certain yet. */
     private List<StreamEntry<byte[]>> inHandler = List.of();
     private @Nullable Throwable handlerFailure;
     private @Nullable Throwable valueFailure;
+    private Duration wait = IDLE_WAIT;
     private boolean isClosed;
 
-    Delivery(Endpoint endpoint, @Nullable ConsumerClaim<byte[]> claim, Activity activity, CountDownLatch stop) {
+    Delivery(Endpoint endpoint, @Nullable ConsumerClaim<byte[]> claim, Cursor cursor, Activity activity,
+            CountDownLatch stop) {
+        super(cursor, entry -> entry.position().next(), Positions::placeOf, endpoint.batchSize(), endpoint.parkAfter());
         this.endpoint = endpoint;
         this.claim = claim;
-        this.cursor = endpoint.cursors().apply(claim);
+        this.cursor = cursor;
         this.activity = activity;
         this.stop = stop;
-        this.attempts = new Attempts(endpoint.batchSize(), endpoint.parkAfter());
     }
 
     /** Returns when the container stops or the claim is lost. */
@@ -84,11 +87,13 @@ final class Delivery {
         return claim != null && claim.isLost();
     }
 
-    private boolean goesOn() {
+    @Override
+    protected boolean goesOn() {
         return stop.getCount() > 0 && !isLost() && !isClosed;
     }
 
-    private boolean awaitHeld() throws InterruptedException {
+    @Override
+    protected boolean awaitHeld() throws InterruptedException {
         isClosed = claim != null && !claim.awaitHeld();
         return goesOn();
     }
@@ -103,32 +108,17 @@ final class Delivery {
         try (LogReader<byte[]> open = claim != null ? claim.follow(next)
                 : next == null ? endpoint.stream().followAll() : endpoint.stream().follow(next)) {
             reader = open;
-            Duration wait = IDLE_WAIT;
-            while (goesOn() && retryDue(next)) {
-                List<StreamEntry<byte[]>> batch = poll(open, wait);
-                if (!awaitHeld()) {
-                    return;
-                }
-                Position searched = batch.isEmpty() ? open.position() : null;
-                if (!batch.isEmpty()) {
-                    next = deliver(batch);
-                    reached(next);
-                }
-                calling(null);
-                cursor.keepUp(searched);
-                returned();
-                if (searched != null) {
-                    reached(searched);
-                }
-                wait = batch.isEmpty() ? IDLE_WAIT : Duration.ZERO;
-            }
+            wait = IDLE_WAIT;
+            follow(next);
         }
     }
 
-    private List<StreamEntry<byte[]>> poll(LogReader<byte[]> open, Duration wait) throws InterruptedException {
+    @Override
+    protected List<StreamEntry<byte[]>> poll(int countMax) throws InterruptedException {
         List<StreamEntry<byte[]>> batch = new ArrayList<>();
+        LogReader<byte[]> open = Objects.requireNonNull(reader);
         long bytes = 0;
-        while (batch.size() < attempts.batchSize() && bytes < BATCH_BYTES_MAX) {
+        while (batch.size() < countMax && bytes < BATCH_BYTES_MAX) {
             StreamEntry<byte[]> entry = open.pollEntry(batch.isEmpty() ? wait : Duration.ZERO);
             if (entry == null) {
                 break;
@@ -136,28 +126,39 @@ final class Delivery {
             batch.add(entry);
             bytes += entry.isErased() ? 0 : entry.value().length;
         }
+        wait = batch.isEmpty() ? IDLE_WAIT : Duration.ZERO;
         return batch;
     }
 
-    private Position deliver(List<StreamEntry<byte[]>> batch) {
-        StreamEntry<byte[]> first = batch.getFirst();
-        // A value is parked only when it has come again, which proves that its last attempt was not committed.
-        if (claim != null && valueFailure != null && attempts.isToBeParked(first.position()) && !isPassed(first)) {
-            park(claim, first, valueFailure);
-        }
-        List<StreamEntry<byte[]>> values = batch.stream().filter(entry -> !isPassed(entry)).toList();
-        Position next = batch.getLast().position().next();
-        // An operator can skip the value that is named, so a batch names none.
-        calling(batch.size() == 1 ? first : null);
-        cursor.advance(next, () -> handle(values));
-        committed();
-        return next;
+    @Override
+    protected @Nullable Position position() {
+        return Objects.requireNonNull(reader).position();
     }
 
-    private void park(ConsumerClaim<byte[]> owned, StreamEntry<byte[]> entry, Throwable cause) {
+    @Override
+    protected boolean advance(List<StreamEntry<byte[]>> batch, Position next, Runnable handler) {
+        // An operator can skip the value that is named, so a batch names none.
+        calling(batch.size() == 1 ? batch.getFirst() : null);
+        boolean isDone = cursor.advance(next, handler);
+        committed();
+        return isDone;
+    }
+
+    @Override
+    protected boolean keepUp(@Nullable Position reached, boolean isAtEnd) throws InterruptedException {
+        if (isAtEnd && !awaitHeld()) {
+            return false;
+        }
+        calling(null);
+        cursor.keepUp(reached, isAtEnd);
+        returned();
+        return true;
+    }
+
+    @Override
+    protected void park(StreamEntry<byte[]> entry, int attempts) {
         try {
-            owned.park(entry, cause, attempts.failures());
-            activity.countParked(entry, cause);
+            park(entry, Objects.requireNonNull(valueFailure), attempts);
         } catch (SynodException e) {
             if (!goesOn()) {
                 throw e;
@@ -167,7 +168,13 @@ final class Delivery {
         }
     }
 
-    private boolean isPassed(StreamEntry<byte[]> entry) {
+    private void park(StreamEntry<byte[]> entry, Throwable cause, int attempts) {
+        Objects.requireNonNull(claim).park(entry, cause, attempts);
+        activity.countParked(entry, cause);
+    }
+
+    @Override
+    protected boolean isPassed(StreamEntry<byte[]> entry) {
         return entry.isErased() || claim != null && claim.isPassed(entry.position());
     }
 
@@ -185,10 +192,8 @@ final class Delivery {
         }
     }
 
-    private void handle(List<StreamEntry<byte[]>> values) {
-        if (values.isEmpty()) {
-            return;
-        }
+    @Override
+    protected void handle(List<StreamEntry<byte[]>> values) {
         // The cursor may have waited for a connection or a lock.
         if (claim != null && !claim.isHeld()) {
             throw new SynodException("the lease has ended before the handler was called");
@@ -212,13 +217,12 @@ final class Delivery {
         inHandler = List.of();
     }
 
-    private void reached(Position next) {
-        if (attempts.onReached(next)) {
-            valueFailure = null;
-            activity.recovered();
-            if (claim != null) {
-                claim.handled();
-            }
+    @Override
+    protected void progressed() {
+        valueFailure = null;
+        activity.recovered();
+        if (claim != null) {
+            claim.handled();
         }
     }
 
@@ -241,57 +245,42 @@ final class Delivery {
         if (values.isEmpty() && !goesOn()) {
             return;
         }
-        if (isOfValue) {
-            attempts.onFailed(values.size(), values.getLast().position());
-            valueFailure = cause;
-            if (values.size() > 1) {
-                logger.warn(endpoint.title() + " halves a batch of " + values.size() + " values from "
-                        + values.getFirst().position() + " on, after a " + cause.getClass().getName());
-                return;
-            }
-        } else {
-            attempts.onOutage();
+        valueFailure = isOfValue ? cause : valueFailure;
+        int attempts = onFailed(isOfValue ? values : List.of());
+        if (attempts == 0) {
+            logger.warn(endpoint.title() + " halves a batch of " + values.size() + " values from "
+                    + values.getFirst().position() + " on, after a " + cause.getClass().getName());
+            return;
         }
         StreamEntry<byte[]> entry = values.size() == 1 ? values.getFirst() : null;
         activity.failed(entry, cause);
         if (claim != null) {
-            claim.failed(entry, cause, attempts.failures());
+            claim.failed(entry, cause, attempts);
         }
-        long millis = Attempts.waitMillisAfter(attempts.failures());
+        long millis = waitMillisAfter(attempts);
         while (millis > 0 && !isLost() && !stop.await(PAUSE_STEP_MILLIS, TimeUnit.MILLISECONDS)) {
             millis -= PAUSE_STEP_MILLIS;
         }
     }
 
-    /** Retries the parked values that an operator has asked for, and returns false if the position must be loaded. */
-    private boolean retryDue(@Nullable Position next) throws InterruptedException {
-        if (claim == null) {
-            return true;
-        }
-        for (Position parked : claim.due()) {
-            // A value that the cursor has not passed would come a second time, once it is unparked.
-            if (!Positions.isBefore(parked, next)) {
-                continue;
-            }
-            if (!retry(claim, parked)) {
-                return false;
-            }
-            claim.unpark(parked);
-        }
-        return true;
+    @Override
+    protected List<Position> due() {
+        return claim == null ? List.of() : claim.due();
     }
 
-    /** Returns whether a parked value is done with. */
-    private boolean retry(ConsumerClaim<byte[]> owned, Position parked) throws InterruptedException {
+    @Override
+    protected boolean retry(Position parked) throws InterruptedException {
+        ConsumerClaim<byte[]> owned = Objects.requireNonNull(claim);
         StreamEntry<byte[]> entry;
         try (LogReader<byte[]> open = endpoint.stream().follow(parked)) {
             entry = Positions.first(open, parked.next(), Positions.SEARCH_TIMEOUT);
         } catch (LogGoneException e) {
-            parkAgain(owned, new StreamEntry<>(parked, Instant.EPOCH, List.of(), Map.of(), new byte[0]), e);
+            park(new StreamEntry<>(parked, Instant.EPOCH, List.of(), Map.of(), new byte[0]), e, 1);
             return false;
         }
         if (entry == null || entry.isErased() || Positions.isBefore(parked, entry.position())) {
             logger.warn(endpoint.title() + " unparks " + parked + ", which is erased or in none of its streams");
+            owned.unpark(parked);
             return true;
         }
         if (!awaitHeld()) {
@@ -301,18 +290,14 @@ final class Delivery {
             calling(entry);
             cursor.retry(parked, () -> handle(List.of(entry)));
             committed();
-            return true;
         } catch (RuntimeException | Error e) {
             if (!isCausedByValue(e)) {
                 throw e;
             }
-            parkAgain(owned, entry, takeCause(e));
+            park(entry, takeCause(e), 1);
             return false;
         }
-    }
-
-    private void parkAgain(ConsumerClaim<byte[]> owned, StreamEntry<byte[]> entry, Throwable cause) {
-        owned.park(entry, cause, 1);
-        activity.countParked(entry, cause);
+        owned.unpark(parked);
+        return true;
     }
 }

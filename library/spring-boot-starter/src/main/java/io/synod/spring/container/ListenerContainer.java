@@ -2,6 +2,7 @@ package io.synod.spring.container;
 
 import io.synod.ConsumerClaim;
 import io.synod.LogConsumer;
+import io.synod.consumer.ConsumerLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -80,7 +81,7 @@ public final class ListenerContainer {
                     if (former != null) {
                         former.join();
                     }
-                    if (!stop.await(failures == 0 ? 0 : Attempts.waitMillisAfter(failures), TimeUnit.MILLISECONDS)) {
+                    if (!stop.await(ConsumerLoop.waitMillisAfter(failures), TimeUnit.MILLISECONDS)) {
                         claimAndDeliver();
                     }
                     failures = 0;
@@ -118,7 +119,7 @@ public final class ListenerContainer {
         }
 
         private void deliver(@Nullable ConsumerClaim<byte[]> claim) throws InterruptedException {
-            Delivery begun = new Delivery(endpoint, claim, activity, stop);
+            Delivery begun = new Delivery(endpoint, claim, endpoint.cursors().apply(claim), activity, stop);
             delivery = begun;
             begun.run();
         }

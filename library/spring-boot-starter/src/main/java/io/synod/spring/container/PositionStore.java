@@ -25,7 +25,7 @@ public interface PositionStore {
 
         @Override
         public Cursor cursor(ConsumerClaim<byte[]> claim, ResetHook hook) {
-            return PacedCursor.inLog(claim, hook);
+            return BookmarkCursor.inLog(claim, hook);
         }
 
         @Override

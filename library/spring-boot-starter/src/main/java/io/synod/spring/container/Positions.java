@@ -4,6 +4,7 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.SynodException;
+import io.synod.protocol.LogPosition;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,11 @@ public final class Positions {
 
     /** Compares only the numbers, because a recovered log continues the numbers of the former log under a new id. */
     public static boolean isBefore(@Nullable Position one, @Nullable Position other) {
-        return other != null
-                && (one == null || new Position(other.log(), one.instance(), one.index()).isBefore(other));
+        return other != null && (one == null || placeOf(one).isBefore(placeOf(other)));
+    }
+
+    static LogPosition placeOf(Position position) {
+        return new LogPosition(position.instance(), position.index());
     }
 
     /**

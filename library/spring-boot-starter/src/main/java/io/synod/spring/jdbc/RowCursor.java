@@ -4,11 +4,11 @@ import io.synod.ConsumerClaim;
 import io.synod.LogGoneException;
 import io.synod.Position;
 import io.synod.SynodException;
+import io.synod.consumer.ConsumerPace;
 import io.synod.spring.container.Cursor;
 import io.synod.spring.container.Positions;
 import io.synod.spring.container.ResetHook;
 import io.synod.spring.jdbc.ConsumerRow.State;
-import io.synod.submission.ConsumerPace;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -102,9 +102,10 @@ final class RowCursor implements Cursor {
     }
 
     @Override
-    public void advance(Position next, Runnable handler) {
+    public boolean advance(Position next, Runnable handler) {
         moveTo(next, handler);
         pace.moved(false, System.nanoTime());
+        return true;
     }
 
     private void moveTo(Position next, Runnable work) {
@@ -141,10 +142,10 @@ final class RowCursor implements Cursor {
     }
 
     @Override
-    public void keepUp(@Nullable Position searched) {
+    public void keepUp(@Nullable Position searched, boolean isAtEnd) {
         long now = System.nanoTime();
         Position next = state.next();
-        if (searched != null && (next == null || !next.log().equals(searched.log())
+        if (isAtEnd && searched != null && (next == null || !next.log().equals(searched.log())
                 || pace.isIdleMoveDue(searched.instance() - next.instance(), now))) {
             moveTo(searched, () -> {});
             pace.moved(true, now);

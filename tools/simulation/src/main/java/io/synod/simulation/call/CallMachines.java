@@ -1,17 +1,16 @@
 package io.synod.simulation.call;
 
-import io.synod.internal.read.ConsumerMachine;
+import io.synod.consumer.ConsumerCursor;
+import io.synod.consumer.LogCursor;
 import io.synod.internal.remote.RemoteProducer;
 import io.synod.learner.relay.SessionReport;
 import io.synod.protocol.LogId;
-import io.synod.submission.ConsumerPace;
 import io.synod.submission.Producer;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.SubmissionMachine;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the state machines between applications and their client. Tests of the checkers make broken ones. */
 public interface CallMachines {
@@ -26,7 +25,7 @@ public interface CallMachines {
         producer.onReport(report, nowNanos);
     }
 
-    default ConsumerMachine<Position> consumer(@Nullable Position stored, ConsumerPace pace, long nowNanos) {
-        return new ConsumerMachine<>(stored, Position::position, pace, nowNanos);
+    default ConsumerCursor<Position> cursor(LogCursor<Position> genuine) {
+        return genuine;
     }
 }

@@ -1,10 +1,7 @@
 package io.synod.simulation.call;
 
-import io.synod.Entry;
-import io.synod.client.output.RefusalReason;
+import io.synod.consumer.ConsumerLoop;
 import io.synod.internal.Failure;
-import io.synod.internal.read.ConsumerMachine;
-import io.synod.internal.read.ConsumerMachine.Step;
 import io.synod.internal.read.ReaderHealth;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.model.Selection;
@@ -15,7 +12,6 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
 import io.synod.simulation.learner.Answer;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.submission.ConsumerPace;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.LearnerAnswer;
 import io.synod.submission.outcome.ValueOutcome;
@@ -27,8 +23,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer that writes one result for each value of its streams, together with its move. It takes the steps of a
- * {@link ConsumerMachine}, as the library's {@code LogConsumer} does on a thread, and begins a new run whenever a run
+ * A consumer that writes one result for each value of its streams, together with its move. It runs the
+ * {@link ConsumerLoop}, as the library's {@code LogConsumer} does on a thread, and begins a new run whenever a run
  * has failed. Other hosts may run a consumer of the same name.
  */
 public final class StreamConsumer implements Application {
@@ -38,6 +34,7 @@ public final class StreamConsumer implements Application {
             new Write.Consumer("second", Selection.of("s2", "s3")));
 
     private static final double CONDITION_SHARE = 0.2;
+    private static final long POLL_NANOS = 200_000_000L;
     private static final long RESTART_NANOS_MEAN = 1_000_000_000L;
 
     /** The close code with which a learner says that retention has dropped a position. */
@@ -124,7 +121,8 @@ public final class StreamConsumer implements Application {
                 List.of(new AtomicAppend.Move(consumer.name(), LogPosition.NOWHERE, LogPosition.NOWHERE)), List.of());
         host.calls().check(LogId.UNKNOWN, question, answer -> {
             if (answer instanceof LearnerAnswer.Found found) {
-                new Run(positionOf(found.findings().log(), found.findings().consumers().getFirst())).start();
+                Moves moves = new Moves(positionOf(found.findings().log(), found.findings().consumers().getFirst()));
+                moves.task.start(new Run(moves, moves.stored())::toTheEnd);
             } else {
                 runAgainAfter(answer);
             }
@@ -143,115 +141,124 @@ public final class StreamConsumer implements Application {
     /** What the application has made of a value. */
     private record Result(String id, String input, List<AtomicAppend.Condition> conditions) {}
 
-    /** One run, from the stored position until it is closed or fails. */
-    private final class Run {
+    private record Input(Position at, String id) {}
 
-        private final ConsumerMachine<Position> machine;
+    /** One run, from the stored position until it is closed or fails. */
+    private final class Run extends ConsumerLoop<Position, Input> {
+
+        private final Moves moves;
         private final ReaderHealth<Integer> failover = new ReaderHealth<>(random.between(0, 100));
         /** The values that were read and not polled yet, and the position after all that was read. */
-        private final ArrayDeque<Reads.Entry> unpolled = new ArrayDeque<>();
+        private final ArrayDeque<Input> unpolled = new ArrayDeque<>();
         private @Nullable Position read;
-        private Reads.@Nullable Entry polled;
-        private @Nullable Result result;
-        private @Nullable AppendOutcome lastOutcome;
-        private int results;
 
-        Run(@Nullable Position stored) {
+        Run(Moves moves, @Nullable Position stored) {
+            super(machines.cursor(moves), input -> input.at.next(), Position::position, 1, 0);
+            this.moves = moves;
             this.read = stored;
-            this.machine = machines.consumer(stored, new ConsumerPace(host.nowNanos()), host.nowNanos());
         }
 
-        void start() {
-            take(machine.start());
-        }
-
-        private void take(Step<Position> step) {
-            switch (step) {
-                case Step.Poll<Position> _ when closed -> take(machine.finish(host.nowNanos()));
-                case Step.Poll<Position> poll -> poll(poll.waitNanos());
-                case Step.Handle<Position> handle -> host.after(handle.pauseNanos(), this::handle);
-                case Step.AskReached<Position> _ -> take(machine.onReached(reached(), host.nowNanos()));
-                case Step.Move<Position> move -> host.after(move.pauseNanos(), () -> move(move));
-                case Step.Fail<Position> _, Step.End<Position> _ ->
-                        runAgainAfter(Objects.requireNonNullElse(lastOutcome, "no move"));
+        void toTheEnd() throws InterruptedException {
+            try {
+                follow(read);
+                moves.flush();
+                runAgainAfter("it was closed");
+            } catch (SimulatedCursor.MoveFailed | Failure.LogGone e) {
+                runAgainAfter(e);
             }
         }
 
-        private @Nullable Position reached() {
-            return read == null || unpolled.isEmpty() ? read : new Position(read.log(), unpolled.getFirst().position());
+        @Override
+        protected boolean goesOn() {
+            return !closed;
         }
 
-        private void poll(long waitNanos) {
-            Reads.Entry next = unpolled.poll();
-            if (next != null) {
-                polled = next;
-                LogPosition after = new LogPosition(next.position().instance(), next.position().index() + 1);
-                take(machine.onPolled(new Position(Objects.requireNonNull(read).log(), after), host.nowNanos()));
-                return;
-            }
-            List<Integer> learners = host.learners();
-            reads.read(host, failover.policy().choose(learners), consumer.inputs(), read, false, answer -> {
+        @Override
+        protected boolean awaitHeld() {
+            return !closed;
+        }
+
+        @Override
+        protected @Nullable Position position() {
+            return unpolled.isEmpty() ? read : unpolled.getFirst().at;
+        }
+
+        @Override
+        protected List<Input> poll(int countMax) {
+            if (unpolled.isEmpty()) {
+                List<Integer> learners = host.learners();
+                Answer<Reads.Page> answer = moves.task.await(then -> reads.read(host,
+                        failover.policy().choose(learners), consumer.inputs(), read, false, then));
                 switch (answer) {
-                    case Answer.Ok<Reads.Page> ok -> onPage(ok.value(), waitNanos);
-                    case Answer.Failed<Reads.Page> failed -> onFailed(failed, learners);
+                    case Answer.Ok<Reads.Page> ok -> onPage(ok.value());
+                    case Answer.Failed<Reads.Page> failed -> onNoPage(failed, learners);
                 }
-            });
+            }
+            return unpolled.isEmpty() ? List.of() : List.of(unpolled.remove());
         }
 
-        private void onPage(Reads.Page page, long waitNanos) {
+        private void onPage(Reads.Page page) {
             failover.policy().onServed();
             failover.onValues();
             read = new Position(page.log(), page.next());
-            unpolled.addAll(page.entries());
+            page.entries().forEach(one -> unpolled.add(new Input(new Position(page.log(), one.position()), one.id())));
             if (unpolled.isEmpty()) {
-                pollNothingAfter(page.isAtEnd() ? waitNanos : 0);
-            } else {
-                poll(waitNanos);
+                moves.sleep(page.isAtEnd() ? POLL_NANOS : 0);
             }
         }
 
-        private void onFailed(Answer.Failed<Reads.Page> failed, List<Integer> learners) {
+        private void onNoPage(Answer.Failed<Reads.Page> failed, List<Integer> learners) {
             int code = switch (failed.reason()) {
                 case GONE -> CLOSED_AS_GONE;
                 case OTHER_LOG -> HttpURLConnection.HTTP_CONFLICT;
                 default -> LearnerException.BROKEN;
             };
-            try {
-                failover.onEnded(new LearnerException(code, failed.detail()), learners, String.valueOf(read),
-                        host.nowNanos());
-                pollNothingAfter(failover.policy().nextPauseNanos());
-            } catch (Failure.LogGone gone) {
-                runAgainAfter(gone);
-            }
-        }
-
-        private void pollNothingAfter(long nanos) {
-            host.after(nanos, () -> take(machine.onPolled(null, host.nowNanos())));
+            failover.onEnded(new LearnerException(code, failed.detail()), learners, String.valueOf(read),
+                    host.nowNanos());
+            moves.sleep(failover.policy().nextPauseNanos());
         }
 
         /** Some results demand that a stream has not changed since their value, which is often false. */
-        private void handle() {
-            Reads.Entry input = Objects.requireNonNull(polled);
-            result = new Result(writes.newId(), input.id(),
-                    random.chance(conditionShare) ? List.of(new AtomicAppend.Condition("s4", input.position()))
+        @Override
+        protected void handle(List<Input> values) {
+            moves.sleep(0);
+            Input input = values.getFirst();
+            moves.result = new Result(writes.newId(), input.id,
+                    random.chance(conditionShare) ? List.of(new AtomicAppend.Condition("s4", input.at.position()))
                             : List.of());
-            take(machine.onHandled(true, host.nowNanos()));
+        }
+    }
+
+    private final class Moves extends SimulatedCursor {
+
+        private @Nullable Result result;
+        private int results;
+
+        Moves(@Nullable Position stored) {
+            super(stored, Timing.EACH_SECOND, host::nowNanos, host::after);
         }
 
-        private void move(Step.Move<Position> move) {
-            List<AtomicAppend.Move> moves = List.of(new AtomicAppend.Move(consumer.name(),
-                    move.from() == null ? LogPosition.NOWHERE : move.from().position(), move.to().position()));
-            Writes.Append append = move.withResult()
-                    ? withResult(Objects.requireNonNull(result), moves, move.to().log())
-                    : new Writes.Append(AtomicAppend.of(false, List.of(), moves, List.of()), null, move.to().log(),
-                            null);
-            writes.append(host.calls(), StreamConsumer.this.toString(), append, outcome -> {
-                lastOutcome = outcome;
-                if (move.withResult() && outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
-                    resultsOfOneRun = Math.max(resultsOfOneRun, ++results);
-                }
-                take(after(outcome));
-            });
+        @Override
+        protected boolean hasResult() {
+            return true;
+        }
+
+        @Override
+        protected boolean isStopping() {
+            return closed;
+        }
+
+        @Override
+        protected AppendOutcome submit(LogPosition from, Position to, boolean withResult) {
+            List<AtomicAppend.Move> moves = List.of(new AtomicAppend.Move(consumer.name(), from, to.position()));
+            Writes.Append append = withResult ? withResult(Objects.requireNonNull(result), moves, to.log())
+                    : new Writes.Append(AtomicAppend.of(false, List.of(), moves, List.of()), null, to.log(), null);
+            AppendOutcome outcome =
+                    task.await(then -> writes.append(host.calls(), StreamConsumer.this.toString(), append, then));
+            if (withResult && outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided _)) {
+                resultsOfOneRun = Math.max(resultsOfOneRun, ++results);
+            }
+            return outcome;
         }
 
         private Writes.Append withResult(Result made, List<AtomicAppend.Move> moves, LogId log) {
@@ -261,23 +268,6 @@ public final class StreamConsumer implements Application {
             return new Writes.Append(AtomicAppend.of(false, List.of(value), moves, made.conditions), null, log,
                     new Write(List.of(Write.Value.of(made.id, stream).resultOf(consumer, made.input)),
                             AppendMaker.recordOf(made.conditions), null, null));
-        }
-
-        private Step<Position> after(AppendOutcome outcome) {
-            long nowNanos = host.nowNanos();
-            return switch (outcome) {
-                case AppendOutcome.Submitted(ValueOutcome.Decided _) -> machine.onMoved(nowNanos);
-                case AppendOutcome.Submitted(ValueOutcome.Refused refused) ->
-                        refused.reason() == RefusalReason.TOO_LARGE ? new Step.Fail<>()
-                                : machine.onUnavailable(false, closed);
-                case AppendOutcome.Submitted _ -> machine.onUnavailable(true, closed);
-                case AppendOutcome.Conflicting conflicting -> conflicting.conflicts().stream()
-                        .filter(AppendOutcome.Conflict::isOfConsumer).findAny()
-                        .map(moved -> machine.onMovedElsewhere(positionOf(conflicting.log(), moved.actual()), nowNanos))
-                        .orElseGet(() -> machine.onConditionFailed(closed, nowNanos));
-                case AppendOutcome.Impossible impossible -> impossible.obstacle() == AppendOutcome.Obstacle.UNAVAILABLE
-                        ? machine.onUnavailable(false, closed) : new Step.Fail<>();
-            };
         }
     }
 }

@@ -123,7 +123,7 @@ final class OwnerRun {
             claim.granted(view.epoch());
             claim.inGeneration(view.generation(), view.origin().isNowhere() ? null : Position.inHistory(view.origin()));
             consumer.holders.add(this);
-            new OwnerHandler(this, claim, view.log(), view.position()).start();
+            OwnerHandler.start(this, claim, view.log(), view.position());
         } else if (wasClaiming && machine.phase() == ClaimMachine.Phase.WITHOUT_EPOCH) {
             count("without an epoch");
             host.calls().requireStreams(() -> after(0, this::askPosition), _ -> after(0, this::release));
@@ -144,7 +144,7 @@ final class OwnerRun {
         host.calls().check(LogId.UNKNOWN, AtomicAppend.of(false, List.of(), List.of(question), List.of()),
                 answer -> after(0, () -> {
                     if (answer instanceof LearnerAnswer.Found(AppendFindings found)) {
-                        new OwnerHandler(this, claim, found.log(), found.consumers().getFirst()).start();
+                        OwnerHandler.start(this, claim, found.log(), found.consumers().getFirst());
                     } else {
                         release();
                     }

@@ -12,6 +12,8 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.synod.consumer.ConsumerLoop;
+import io.synod.consumer.LogCursor;
 import io.synod.role.Deterministic;
 import io.synod.runtime.thread.Scheduler;
 import java.nio.file.Path;
@@ -94,7 +96,7 @@ class StateMachinesTests {
         assertThat(PRODUCT.stream().filter(type -> type.isAnnotatedWith(Deterministic.class))
                 .map(JavaClass::getSimpleName)).contains("SubmissionMachine", "CopyMachine", "ObjectMachine",
                         "Acquisition",
-                        "LeaseTerm", "ConsumerMachine", "CatchUp", "CheckpointExchange", "ObjectKeeping",
+                        "LeaseTerm", "ConsumerLoop", "LogCursor", "CatchUp", "CheckpointExchange", "ObjectKeeping",
                         "RetainedLog");
     }
 

@@ -1,4 +1,4 @@
-package io.synod.submission;
+package io.synod.consumer;
 
 import io.synod.protocol.stream.StreamLimits;
 import java.util.concurrent.TimeUnit;

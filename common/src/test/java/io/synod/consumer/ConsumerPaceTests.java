@@ -1,4 +1,4 @@
-package io.synod.submission;
+package io.synod.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
