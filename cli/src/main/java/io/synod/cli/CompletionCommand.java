@@ -1,23 +1,16 @@
 package io.synod.cli;
 
 import io.synod.cli.shared.ExitStatus;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
+import io.synod.cli.shared.Subcommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code synod completion}: what makes shells complete commands and options. */
 @Command(name = "completion", description = {
         "Prints a bash and zsh script that completes commands and options.",
         "To enable it in the current shell: source <(synod completion)"
 })
-public final class CompletionCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
+public final class CompletionCommand extends Subcommand {
 
     /** Returns the script. */
     public static String script() {
@@ -26,9 +19,8 @@ public final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
-        out.print(script());
-        out.flush();
+        out().print(script());
+        out().flush();
         return ExitStatus.OK.code();
     }
 }

@@ -33,6 +33,7 @@ import io.synod.cli.repair.ScrubCommand;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ContainerMemory;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.site.InitCommand;
 import io.synod.cli.status.StatusCommand;
 import io.synod.cli.transfer.ExportCommand;
@@ -64,9 +65,9 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * The top of the command line, {@code synod}. A command is a {@code Callable<Integer>} that answers an
- * {@link ExitStatus}' code, prints results on its spec's {@code commandLine().getOut()} and everything else on
- * {@code getErr()}, and throws {@link CommandFailure} for what a user can understand.
+ * The top of the command line, {@code synod}. A command is a {@link Subcommand} that answers an
+ * {@link ExitStatus}' code, prints results on its {@code out()} and everything else on {@code err()}, and throws
+ * {@link CommandFailure} for what a user can understand.
  */
 @Command(
         name = "synod",

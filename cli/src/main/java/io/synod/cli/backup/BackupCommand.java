@@ -13,6 +13,7 @@ import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.retention.Holding;
@@ -20,14 +21,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod backup}: copies a learner's log and checkpoints while the cluster runs. */
 @Command(
@@ -38,16 +36,12 @@ import picocli.CommandLine.Spec;
                         + "log. It also refuses if the new backup would lack instances of the existing one, unless the "
                         + "cluster's policy of retention has dropped them."
         })
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends Subcommand {
 
     private static final Duration SILENCE_MAX = Duration.ofSeconds(4);
 
     /** A backup that is gathered, and what would be lost if it replaced the former backup. */
     private record Gathered(BackupNote note, BackupOverwrite overwrite) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -75,14 +69,13 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        progress = newProgress();
         if (verify && keepFormer) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--verify makes no backup, so --keep-former does not go with it");
         }
         BackupDirectory directory = new BackupDirectory(target.toAbsolutePath().normalize(), new Disk(), this::say);
-        spec.commandLine().getOut().println(verify ? verify(directory) : backUp(directory));
-        spec.commandLine().getOut().flush();
+        printOut(verify ? verify(directory) : backUp(directory));
         return ExitStatus.OK.code();
     }
 

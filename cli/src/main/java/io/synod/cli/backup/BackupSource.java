@@ -30,12 +30,7 @@ final class BackupSource {
      */
     static JsonCalls among(List<NodeResponse> candidates, ServiceCalls calls, Consumer<String> say) {
         JsonCalls preferred = new JsonCalls(candidates.getFirst(), calls);
-        String why;
-        try {
-            why = whyBehind(preferred);
-        } catch (IOException e) {
-            throw preferred.unreachable(e);
-        }
+        String why = whyBehind(preferred);
         if (why == null) {
             return preferred;
         }
@@ -60,8 +55,8 @@ final class BackupSource {
     }
 
     /** Returns null also for a refusal of the token or of the call, which the request for the copy reports better. */
-    private static @Nullable String whyBehind(JsonCalls learner) throws IOException {
-        JsonCalls.Answer answer = learner.get(READ_INDEX, ANSWER_MAX);
+    private static @Nullable String whyBehind(JsonCalls learner) {
+        JsonCalls.Answer answer = learner.ask(READ_INDEX, null, ANSWER_MAX);
         return answer.status() == HttpURLConnection.HTTP_UNAVAILABLE ? answer.problem() : null;
     }
 }

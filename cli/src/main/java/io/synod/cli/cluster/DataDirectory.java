@@ -20,7 +20,6 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -313,11 +312,9 @@ public record DataDirectory(Path path) {
 
     /** Deletes everything, as far as it can be deleted. */
     public void deleteAll() {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException | UncheckedIOException _) {
+        try {
+            new Disk().deleteTree(path);
+        } catch (IOException _) {
             // What is left is in the system's directory for temporary files.
         }
     }

@@ -3,23 +3,20 @@ package io.synod.cli.keys;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.KeyScope;
 import io.synod.protocol.seal.SealKey;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod keygen}: makes the keys that datagrams are sealed with, and takes a file of them through a rotation. */
 @Command(
@@ -30,7 +27,7 @@ import picocli.CommandLine.Spec;
                         + "To rotate the key, run --add, --promote and --retire in that order, and distribute the "
                         + "files after each step. A step out of order is refused."
         })
-public final class KeygenCommand implements Callable<Integer> {
+public final class KeygenCommand extends Subcommand {
 
     /** What is done instead of making a key. */
     static final class Step {
@@ -62,10 +59,6 @@ public final class KeygenCommand implements Callable<Integer> {
             return add ? RotationStep.ADD : promote ? RotationStep.PROMOTE : RotationStep.RETIRE;
         }
     }
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Option(
             names = {"-f", "--file"},
@@ -195,8 +188,7 @@ public final class KeygenCommand implements Callable<Integer> {
     }
 
     private void print(String text) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.print(text);
-        out.flush();
+        out().print(text);
+        out().flush();
     }
 }

@@ -3,6 +3,7 @@ package io.synod.cli.keys;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
@@ -12,13 +13,10 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod token}: makes a token for HTTP, and prints its entry for the configuration. */
 @Command(
@@ -28,15 +26,11 @@ import picocli.CommandLine.Spec;
                 "Writes the token to a file that only you can read. Prints the token's entry (name, role and hash), to "
                         + "be added to paxos.security.tokens or as a line of paxos.security.tokens-file."
         })
-public final class TokenCommand implements Callable<Integer> {
+public final class TokenCommand extends Subcommand {
 
     private static final int BYTES = 32;
     /** So that who finds one lying about sees what it is. */
     private static final String PREFIX = "synod_";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "NAME",
             description = "The token's owner, for the audit log. May have letters, digits, dots, dashes and "
@@ -62,10 +56,8 @@ public final class TokenCommand implements Callable<Integer> {
         Path given = out;
         Path file = given == null ? Path.of(name + ".token") : given;
         String entry = create(name, role, rights, file);
-        spec.commandLine().getErr().println("the token of " + name + " is in " + file);
-        spec.commandLine().getErr().flush();
-        spec.commandLine().getOut().println(entry);
-        spec.commandLine().getOut().flush();
+        printErr("the token of " + name + " is in " + file);
+        printOut(entry);
         return ExitStatus.OK.code();
     }
 

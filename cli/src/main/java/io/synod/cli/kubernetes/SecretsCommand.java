@@ -10,13 +10,13 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.key.KeySource;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.KeyScope;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,14 +24,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod secrets}: makes the keys and tokens of a cluster on Kubernetes, and rotates the keys. */
 @Command(name = "secrets", description = {
@@ -41,7 +38,7 @@ import picocli.CommandLine.Spec;
                 + "Each waits until the members have the keys of the step before it, and prints the changed secrets "
                 + "for 'kubectl replace -f -'."
 })
-public final class SecretsCommand implements Callable<Integer> {
+public final class SecretsCommand extends Subcommand {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
     private static final long LOOK_MILLIS = 1_000;
@@ -65,31 +62,26 @@ public final class SecretsCommand implements Callable<Integer> {
             description = "how long to wait for the step before (default: 5m)")
     private Duration deadline = Duration.ofMinutes(5);
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         if (!release.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")) {
             throw new CommandFailure(ExitStatus.USAGE, "RELEASE is '" + release + "'; must be the name of a Helm"
                     + " release, which has lower-case letters, digits, dots and dashes");
         }
-        PrintWriter out = spec.commandLine().getOut();
         ReleaseSecrets secrets = new ReleaseSecrets(release);
         if (action == Action.create) {
-            secrets.createMissing(SecretsApi.ofThisPod(), out::println);
+            secrets.createMissing(SecretsApi.ofThisPod(), out()::println);
         } else {
             RotationStep step = RotationStep.valueOf(action.name().toUpperCase(Locale.ROOT));
-            out.println(secrets.manifests(step.take(awaitTurn(step))));
+            out().println(secrets.manifests(step.take(awaitTurn(step))));
         }
-        out.flush();
+        out().flush();
         return ExitStatus.OK.code();
     }
 
     /** Returns the keys from which a step begins, once the services have them. */
     private KeyRing awaitTurn(RotationStep step) throws IOException {
-        Progress progress = new Progress(spec.commandLine().getErr(), false);
+        Progress progress = new Progress(err(), false);
         ClusterFile file = cluster.read();
         long endNanos = System.nanoTime() + deadline.toNanos();
         String said = "";

@@ -8,18 +8,15 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod bench}: a closed loop of values or a fixed rate, measured. */
 @Command(
@@ -29,14 +26,10 @@ import picocli.CommandLine.Spec;
                 "Progress goes to standard error, and the result to standard output. Ctrl-C ends the run and prints "
                         + "the result so far."
         })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends Subcommand {
 
     /** At a fixed rate, a window of one value would turn the load into a closed loop. */
     private static final int RATE_OUTSTANDING = 1_000;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -89,27 +82,22 @@ public final class BenchCommand implements Callable<Integer> {
         int perSecond = LoadGenerator.NO_RATE;
         if (rate != null) {
             perSecond = Ranges.within("--rate", rate, 1, LoadGenerator.RATE_MAX);
-            if (!spec.commandLine().getParseResult().hasMatchedOption("--outstanding")) {
+            if (!isGiven("--outstanding")) {
                 load.outstanding = RATE_OUTSTANDING;
             }
         }
-        PrintWriter err = spec.commandLine().getErr();
-        ClusterFile file = cluster.readForDatagrams(err);
+        ClusterFile file = cluster.readForDatagrams(err());
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
-        LoadGenerator generator = target.generator(perSecond, line -> {
-            err.println(line);
-            err.flush();
-        });
+        LoadGenerator generator = target.generator(perSecond, this::printErr);
         try (SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory(), perSecond);
                 OnSignal _ = OnSignal.end(generator::end)) {
             generator.soak(soak);
             LoadReport report = generator.run(target, warmup, duration);
-            PrintWriter out = spec.commandLine().getOut();
             switch (format) {
-                case TEXT -> out.print(report.toTable());
-                case JSON -> out.println(report.toJson());
+                case TEXT -> out().print(report.toTable());
+                case JSON -> out().println(report.toJson());
             }
-            out.flush();
+            out().flush();
             return status(report).code();
         }
     }

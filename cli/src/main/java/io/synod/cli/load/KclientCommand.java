@@ -7,20 +7,17 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code synod client}: the kclient of Kernel_Paxos, and with {@code -s} its user_app with {@code -c}: it runs until it
@@ -29,11 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "client",
         description = "Puts the cluster under load, and prints statistics each second and a table at the end.")
-public final class KclientCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
+public final class KclientCommand extends Subcommand {
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -63,21 +56,19 @@ public final class KclientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        PrintWriter out = spec.commandLine().getOut();
         requireWritable();
         StringBuilder lines = new StringBuilder();
-        ClusterFile file = cluster.readForDatagrams(spec.commandLine().getErr());
+        ClusterFile file = cluster.readForDatagrams(err());
         load.subscribe = subscribe == null ? null : LearnerAddress.of(subscribe, file);
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
         LoadGenerator generator = target.generator(LoadGenerator.NO_RATE, line -> {
-            out.println(line);
-            out.flush();
+            printOut(line);
             lines.append(line).append('\n');
         });
         try (OnSignal _ = OnSignal.end(generator::end)) {
             LoadReport report = generator.run(target, Duration.ZERO, duration);
-            out.print(report.toTable());
-            out.flush();
+            out().print(report.toTable());
+            out().flush();
             Path path = stats;
             if (path != null) {
                 lines.append(report.toTable());

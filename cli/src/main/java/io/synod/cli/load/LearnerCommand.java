@@ -6,28 +6,25 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.SessionId;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code synod learner}: the user_app of Kernel_Paxos with {@code -l}, an application that only receives. It reads a
@@ -40,11 +37,7 @@ import picocli.CommandLine.Spec;
                         + "end.",
                 "If the learner restarts, the command continues where the connection ended."
         })
-public final class LearnerCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
+public final class LearnerCommand extends Subcommand {
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -85,7 +78,7 @@ public final class LearnerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        if (spec.commandLine().getParseResult().hasMatchedOption("-l")) {
+        if (isGiven("-l")) {
             Ranges.atLeast("--trim-every", trimEvery, 1);
         }
         ClusterFile file = cluster.read();
@@ -94,7 +87,7 @@ public final class LearnerCommand implements Callable<Integer> {
         ServiceCalls calls = cluster.calls(file);
         try (OnSignal _ = OnSignal.end(end::countDown);
                 ReaderThread _ = new ReaderThread(address, calls, from, null, received);
-                TrimEvery trims = new TrimEvery(trimEvery, address, calls, spec.commandLine().getErr())) {
+                TrimEvery trims = new TrimEvery(trimEvery, address, calls, err())) {
             print(trims, lines);
             CommandFailure failure = received.failure;
             if (failure != null) {
@@ -121,7 +114,6 @@ public final class LearnerCommand implements Callable<Integer> {
     }
 
     private void print(TrimEvery trims, StringBuilder lines) throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
         long start = System.nanoTime();
         Duration limit = duration;
         long stop = limit == null ? Long.MAX_VALUE : limit.toNanos();
@@ -134,16 +126,15 @@ public final class LearnerCommand implements Callable<Integer> {
             long nowNanos = System.nanoTime();
             String line = now.since(before, (nowNanos - lineNanos) / 1e9).line(second);
             lines.append(line).append('\n');
-            out.println(line);
-            out.flush();
+            printOut(line);
             trims.delivered(now.instance);
             before = now;
             lineNanos = nowNanos;
         }
         String table = received.totals().since(Totals.NONE, (System.nanoTime() - start) / 1e9).table();
         lines.append(table);
-        out.print(table);
-        out.flush();
+        out().print(table);
+        out().flush();
     }
 
     /** What came so far, or in a time; {@code seconds} is 0 for the former. */

@@ -10,16 +10,14 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.startup.StartUp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod demo}: runs the demo on a temporary cluster, and deletes the cluster afterwards. */
 @Command(name = "demo", description = {
@@ -29,7 +27,7 @@ import picocli.CommandLine.Spec;
                 + "load.",
         "The exit status is 0 only if every step succeeded; otherwise the processes' logs are kept."
 })
-public final class DemoCommand implements Callable<Integer> {
+public final class DemoCommand extends Subcommand {
 
     @Option(names = "--load-seconds", paramLabel = "N", defaultValue = "5",
             description = "how many seconds the load runs; 0 for no load (default: 5)")
@@ -39,18 +37,13 @@ public final class DemoCommand implements Callable<Integer> {
             description = "how long to wait until the cluster is ready (default: 120)")
     private long timeoutSeconds;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         Installation installation = Installation.current();
         DataDirectory data = DataDirectory.of(Files.createTempDirectory("synod-demo-"));
         try (OnSignal _ = OnSignal.undo(() -> undo(data))) {
-            return show(installation, data, progress, out).code();
+            return show(installation, data, progress, out()).code();
         } catch (CommandFailure failure) {
             throw new CommandFailure(failure.status(), failure.getMessage() + "; logs are kept in " + data.path(),
                     failure);

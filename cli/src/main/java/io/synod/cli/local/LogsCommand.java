@@ -5,23 +5,20 @@ import io.synod.cli.cluster.LogTail;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod logs}: prints the end of a process' log. */
 @Command(name = "logs", description = "Prints the last lines of a process' log.")
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand extends Subcommand {
 
     @Mixin
     private final DataOption data = new DataOption();
@@ -40,22 +37,17 @@ public final class LogsCommand implements Callable<Integer> {
     @Option(names = {"-f", "--follow"}, description = "keep printing new lines, until interrupted")
     private boolean follow;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
         Path log = data.directory().logFile(new ServiceName(type, id));
         if (!Files.exists(log)) {
             throw new CommandFailure(ExitStatus.USAGE, type + " " + id + " has no log here (" + log + ")");
         }
         Ranges.atLeast("-n", lines, 0);
-        LogTail.lines(log, lines).forEach(out::println);
-        out.flush();
+        LogTail.lines(log, lines).forEach(out()::println);
+        out().flush();
         if (follow) {
-            LogTail.follow(log, out);
+            LogTail.follow(log, out());
         }
         return ExitStatus.OK.code();
     }

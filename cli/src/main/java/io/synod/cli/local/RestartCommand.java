@@ -8,19 +8,16 @@ import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.startup.StartUp;
 import io.synod.protocol.RoleType;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod restart}: a rolling restart of a local cluster, or of a part. */
 @Command(name = "restart", description = {
@@ -28,7 +25,7 @@ import picocli.CommandLine.Spec;
         "Each process is restarted only when the previous one is ready and, if it is an acceptor, votes. So the "
                 + "cluster keeps taking values."
 })
-public final class RestartCommand implements Callable<Integer> {
+public final class RestartCommand extends Subcommand {
 
     @Mixin
     private final DataOption data = new DataOption();
@@ -39,10 +36,6 @@ public final class RestartCommand implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
             description = "how long to wait until each process is ready (default: 60)")
     private long timeoutSeconds;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Override
     public Integer call() {
@@ -55,7 +48,7 @@ public final class RestartCommand implements Callable<Integer> {
             throw new CommandFailure(ExitStatus.USAGE, selection.nothing(directory));
         }
         requireMemoryToSurvive(plan, services);
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         List<ServiceName> down = services.stream().filter(service -> directory.living(service) == null).toList();
         List<List<ServiceName>> steps = new ArrayList<>();
         if (!down.isEmpty()) {
@@ -75,9 +68,7 @@ public final class RestartCommand implements Callable<Integer> {
                 startUp.awaitLeader();
             }
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("restarted " + String.join(" ", services.stream().map(ServiceName::toString).toList()));
-        out.flush();
+        printOut("restarted " + String.join(" ", services.stream().map(ServiceName::toString).toList()));
         return ExitStatus.OK.code();
     }
 

@@ -12,23 +12,20 @@ import io.synod.cli.members.LocalMembers;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.startup.StartUp;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod start}: starts the missing processes of a role. */
 @Command(name = "start", description = {
@@ -42,7 +39,7 @@ import picocli.CommandLine.Spec;
         "The exit status is also 1 if a started acceptor does not vote. That acceptor keeps running, and the message "
                 + "says why it does not vote."
 })
-public final class StartCommand implements Callable<Integer> {
+public final class StartCommand extends Subcommand {
 
     @Mixin
     private final DataOption data = new DataOption();
@@ -61,13 +58,8 @@ public final class StartCommand implements Callable<Integer> {
             description = "how long to wait until all processes are ready (default: 60)")
     private long timeoutSeconds;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
         DataDirectory directory = data.directory();
         requireWithin(count, 1, mostOf(type), "");
         ClusterPlan existing = directory.plan();
@@ -82,12 +74,11 @@ public final class StartCommand implements Callable<Integer> {
         List<ServiceName> missing = IntStream.range(0, count).mapToObj(id -> new ServiceName(type, id))
                 .filter(service -> !plan.free().contains(service) && directory.living(service) == null).toList();
         List<String> faults = missing.isEmpty() ? List.of() : start(directory, plan, missing, existing == null);
-        out.println(missing.isEmpty()
+        printOut(missing.isEmpty()
                 ? "nothing to start: " + (type == NodeType.CLIENT && !plan.hasClientService()
                         ? "the replica takes values itself, also at the port of client 0"
                         : count + " of " + type + " run")
                 : "started " + String.join(" ", missing.stream().map(ServiceName::toString).toList()));
-        out.flush();
         if (!faults.isEmpty()) {
             throw new CommandFailure(ExitStatus.FAILED, String.join("\nsynod: ", faults));
         }
@@ -100,7 +91,7 @@ public final class StartCommand implements Callable<Integer> {
 
     /** A cluster that runs takes in new members one by one. */
     private int addMembers(DataDirectory directory, ClusterPlan plan) {
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         LocalMembers members = new LocalMembers(directory, null, progress, Duration.ofSeconds(timeoutSeconds), false);
         List<ServiceName> added = new ArrayList<>();
         for (int id = plan.count(type); id < count; id++) {
@@ -109,9 +100,7 @@ public final class StartCommand implements Callable<Integer> {
             progress.clear();
             added.add(service);
         }
-        spec.commandLine().getOut()
-                .println("added " + added.stream().map(ServiceName::toString).collect(Collectors.joining(" ")));
-        spec.commandLine().getOut().flush();
+        printOut("added " + added.stream().map(ServiceName::toString).collect(Collectors.joining(" ")));
         return ExitStatus.OK.code();
     }
 
@@ -144,7 +133,7 @@ public final class StartCommand implements Callable<Integer> {
      * @return a sentence for each acceptor that does not vote
      */
     private List<String> start(DataDirectory directory, ClusterPlan plan, List<ServiceName> missing, boolean isNew) {
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         PortOwners.requireFree(plan, missing);
         Installation installation = Installation.current();
         ClassArchive archive = ClassArchive.prepare(installation, progress);

@@ -19,6 +19,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.RetentionOption;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
 import io.synod.cli.startup.StartUp;
 import io.synod.cluster.ClusterFile;
@@ -28,12 +29,9 @@ import io.synod.protocol.RoleType;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod up}: starts a cluster of local processes and waits until it takes values. */
 @Command(name = "up", description = {
@@ -49,7 +47,7 @@ import picocli.CommandLine.Spec;
         "The connection string for applications is written to the file url in the data directory. Only you can read "
                 + "that file."
 })
-public final class UpCommand implements Callable<Integer> {
+public final class UpCommand extends Subcommand {
 
     @Mixin
     private final DataOption data = new DataOption();
@@ -67,14 +65,9 @@ public final class UpCommand implements Callable<Integer> {
             description = "how long to wait until all processes are ready (default: 60)")
     private long timeoutSeconds;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         DataDirectory directory = data.directory();
         ClusterPlan running = directory.living().isEmpty() ? null : directory.plan();
         boolean isNew = running == null && directory.stopped() == null;
@@ -85,7 +78,7 @@ public final class UpCommand implements Callable<Integer> {
             }
             directory.noteRetentionOption(retention.limits().toString());
         }
-        print(directory, plan, out);
+        print(directory, plan, out());
         plan.services().stream().filter(service -> service.type().hosts(RoleType.LEARNER)).findFirst()
                 .ifPresent(learner -> progress.line("The console is at " + directory.calls().scheme() + "://"
                         + ClusterPlan.HOST + ":" + plan.httpPort(learner)));

@@ -188,11 +188,7 @@ final class ConsumerAdmin {
     }
 
     private JsonCalls.Answer ask(String path) {
-        try {
-            return learner.get(path, ANSWER_MAX);
-        } catch (IOException e) {
-            throw learner.unreachable(e);
-        }
+        return learner.ask(path, null, ANSWER_MAX);
     }
 
     /** Turns to another learner if this one lacks a part of the log that the cluster keeps. */

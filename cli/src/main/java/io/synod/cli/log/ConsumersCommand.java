@@ -8,19 +8,17 @@ import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Subcommand;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod consumers}: lists the named positions of the log, and shows or changes one. */
 @Command(
@@ -36,16 +34,12 @@ import picocli.CommandLine.Spec;
                 "\"skip NAME [POSITION]\" passes the value at which a consumer is stuck, or gives up a parked value. "
                         + "\"retry NAME [POSITION]\" has all parked values tried again, or one."
         })
-public final class ConsumersCommand implements Callable<Integer> {
+public final class ConsumersCommand extends Subcommand {
 
     /** What is done. */
     enum Action {
         LIST, SHOW, SET, DELETE, SKIP, RETRY
     }
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -72,7 +66,7 @@ public final class ConsumersCommand implements Callable<Integer> {
         String consumer = Objects.requireNonNullElse(name, "");
         boolean mayMove = action == Action.SET || action == Action.DELETE;
         LogPosition value = mayMove || position == null ? null : StreamClient.place("POSITION", position);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         try (ClusterAccess access = mayMove ? cluster.openToWrite() : cluster.open()) {
             ConsumerAdmin admin = new ConsumerAdmin(access);
             switch (action) {

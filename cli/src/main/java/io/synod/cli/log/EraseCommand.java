@@ -7,6 +7,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
@@ -17,19 +18,15 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,16 +41,12 @@ import tools.jackson.databind.node.ObjectNode;
                         + "erased data.",
                 "\"erase --wait\" without STREAM erases nothing, and waits for all earlier erasures."
         })
-public final class EraseCommand implements Callable<Integer> {
+public final class EraseCommand extends Subcommand {
 
     private static final Pattern POSITION = Pattern.compile("(?:([0-9a-f]{16})/)?([1-9]\\d{0,17}):(\\d{1,9})");
 
     /** The value of {@code --up-to}. The place is null if the option is absent. */
     private record Bound(LogId log, @Nullable LogPosition position) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -129,7 +122,7 @@ public final class EraseCommand implements Callable<Integer> {
 
     private void requireArguments(Bound bound) throws InterruptedException {
         Ranges.atLeast("--timeout", timeoutSeconds, 0);
-        if (!waits && spec.commandLine().getParseResult().hasMatchedOption("--timeout")) {
+        if (!waits && isGiven("--timeout")) {
             throw new CommandFailure(ExitStatus.USAGE, "--timeout needs --wait");
         }
         String name = stream;
@@ -161,7 +154,7 @@ public final class EraseCommand implements Callable<Integer> {
 
     private ErasureState await(ErasureClient calls, ErasureState begun) throws InterruptedException {
         tell(begun.toString());
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         AtomicReference<ErasureState> latest = new AtomicReference<>(begun);
         try (var _ = progress.during(() -> String.valueOf(latest.get()))) {
             return calls.await(begun, Duration.ofSeconds(timeoutSeconds), news -> {
@@ -187,21 +180,19 @@ public final class EraseCommand implements Callable<Integer> {
     }
 
     private void print(ErasureState state, @Nullable Boolean found) {
-        PrintWriter out = spec.commandLine().getOut();
         if (format == OutputFormat.TEXT) {
-            out.println((stream == null ? "" : "'" + stream + "' is erased for readers; ") + state);
+            out().println((stream == null ? "" : "'" + stream + "' is erased for readers; ") + state);
         } else {
             ObjectNode json = JsonNodeFactory.instance.objectNode().put("instance", state.instance())
                     .put("logId", state.log().toString()).put("complete", state.isComplete());
             state.missing().forEach(json.putArray("missing")::add);
-            out.println(stream == null ? json : json.put("found", found));
+            out().println(stream == null ? json : json.put("found", found));
         }
-        out.flush();
+        out().flush();
     }
 
     private void tell(String news) {
-        spec.commandLine().getErr().println("synod: " + news);
-        spec.commandLine().getErr().flush();
+        printErr("synod: " + news);
     }
 
     static String shown(String text) {

@@ -7,19 +7,15 @@ import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code synod erasures}: lists the erasures that a learner has on record, a page at a time. */
@@ -30,13 +26,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
                 "Each line has the erasure's instance, its time, the stream, and the position before which the "
                         + "stream's values are erased, separated by tabs or as a JSON object."
         })
-public final class ErasuresCommand implements Callable<Integer> {
+public final class ErasuresCommand extends Subcommand {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -61,15 +53,14 @@ public final class ErasuresCommand implements Callable<Integer> {
     }
 
     private void print(JsonCalls rest) {
-        PrintWriter out = spec.commandLine().getOut();
         String query = "after=" + after;
         ErasureList page;
         do {
             page = page(rest, query);
             for (ErasureList.Item erasure : page.erasures()) {
-                out.println(lineOf(erasure, page.logId()));
+                out().println(lineOf(erasure, page.logId()));
             }
-            out.flush();
+            out().flush();
             page.gaps().forEach(gap -> warn("the list may lack erasures of the instances " + gap.firstInstance()
                     + " to " + gap.lastInstance() + ", which " + rest.name() + " has not found in its log or at"
                     + " another learner"));
@@ -84,20 +75,16 @@ public final class ErasuresCommand implements Callable<Integer> {
     }
 
     private static ErasureList page(JsonCalls rest, String query) {
-        try {
-            JsonCalls.Answer answer = rest.get("/api/erasures?" + query, ANSWER_MAX);
-            if (answer.isOk()) {
-                return answer.as(ErasureList.class);
-            }
-            throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,
-                    rest.name() + " lists no erasures: " + switch (answer.status()) {
-                        case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_BAD_METHOD ->
-                                "it is older than 0.5.0; --learner asks another";
-                        default -> answer.problem();
-                    });
-        } catch (IOException e) {
-            throw rest.unreachable(e);
+        JsonCalls.Answer answer = rest.ask("/api/erasures?" + query, null, ANSWER_MAX);
+        if (answer.isOk()) {
+            return answer.as(ErasureList.class);
         }
+        throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                rest.name() + " lists no erasures: " + switch (answer.status()) {
+                    case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_BAD_METHOD ->
+                            "it is older than 0.5.0; --learner asks another";
+                    default -> answer.problem();
+                });
     }
 
     private String lineOf(ErasureList.Item erasure, String log) {
@@ -111,7 +98,6 @@ public final class ErasuresCommand implements Callable<Integer> {
     }
 
     private void warn(String text) {
-        spec.commandLine().getErr().println("synod: warning: " + text);
-        spec.commandLine().getErr().flush();
+        printErr("synod: warning: " + text);
     }
 }

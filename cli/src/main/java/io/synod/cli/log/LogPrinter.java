@@ -161,13 +161,9 @@ final class LogPrinter implements LogFeed.Consumer {
         if (!from.equals("earliest") && TimeGate.at(from) == null) {
             return;
         }
-        try {
-            JsonCalls.Answer answer = source.learner().get(firstValueAt(from), ANSWER_MAX);
-            if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
-                tellIncomplete();
-            }
-        } catch (IOException e) {
-            throw source.learner().unreachable(e);
+        JsonCalls.Answer answer = source.learner().ask(firstValueAt(from), null, ANSWER_MAX);
+        if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
+            tellIncomplete();
         }
     }
 

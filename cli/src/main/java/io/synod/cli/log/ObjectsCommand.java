@@ -7,6 +7,7 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
@@ -25,17 +26,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod objects}: lists the library's replicated objects, and does to one what only an operator may. */
 @Command(
@@ -52,7 +50,7 @@ import picocli.CommandLine.Spec;
                         + "that began below that level needs this once, if new objects are to start after retention "
                         + "has dropped its beginning."
         })
-public final class ObjectsCommand implements Callable<Integer> {
+public final class ObjectsCommand extends Subcommand {
 
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
@@ -66,10 +64,6 @@ public final class ObjectsCommand implements Callable<Integer> {
 
     /** The newest checkpoint of an object. */
     private record Listed(String name, long instance, String time, long bytes) {}
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -91,12 +85,11 @@ public final class ObjectsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         requireArguments();
-        PrintWriter out = spec.commandLine().getOut();
         try (ClusterAccess access = action == Action.LIST ? cluster.open() : cluster.openToWrite()) {
             if (action == Action.LIST) {
-                print(list(access, GRACE_NANOS), out);
+                print(list(access, GRACE_NANOS), out());
             } else {
-                change(access, out);
+                change(access, out());
             }
         }
         return ExitStatus.OK.code();

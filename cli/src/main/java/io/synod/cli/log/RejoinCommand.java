@@ -11,21 +11,18 @@ import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.message.AcceptorBeacon;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod rejoin acceptor}: brings back an acceptor that lost what it knew, and waits until it votes. */
 @Command(
@@ -36,7 +33,7 @@ import picocli.CommandLine.Spec;
                 "The command waits until that change is complete, and prints what it is waiting for. It refuses if the "
                         + "acceptor does not need to rejoin, or if the acceptor's directory must be emptied first."
         })
-public final class RejoinCommand implements Callable<Integer> {
+public final class RejoinCommand extends Subcommand {
 
     private static final String PATH = "/actuator/rejoin";
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
@@ -48,10 +45,6 @@ public final class RejoinCommand implements Callable<Integer> {
     enum Role {
         acceptor, replica
     }
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -86,19 +79,13 @@ public final class RejoinCommand implements Callable<Integer> {
             await(endNanos);
             standing = look(rest, file);
         }
-        spec.commandLine().getOut().println(role + " " + id + " votes again, as " + standing.storageId());
-        spec.commandLine().getOut().flush();
+        printOut(role + " " + id + " votes again, as " + standing.storageId());
         return ExitStatus.OK.code();
     }
 
     /** Tells it to rejoin; returns false if it does not know yet what it has lost. */
     private boolean tell(JsonCalls rest, ClusterFile file) {
-        JsonCalls.Answer answer;
-        try {
-            answer = rest.post(PATH, "{}", ANSWER_MAX);
-        } catch (IOException e) {
-            throw rest.unreachable(e);
-        }
+        JsonCalls.Answer answer = rest.ask(PATH, "{}", ANSWER_MAX);
         if (answer.isOk()) {
             return true;
         }
@@ -118,12 +105,7 @@ public final class RejoinCommand implements Callable<Integer> {
     }
 
     private RejoinStatus look(JsonCalls rest, ClusterFile file) {
-        JsonCalls.Answer answer;
-        try {
-            answer = rest.get(PATH, ANSWER_MAX);
-        } catch (IOException e) {
-            throw rest.unreachable(e);
-        }
+        JsonCalls.Answer answer = rest.ask(PATH, null, ANSWER_MAX);
         if (!answer.isOk()) {
             throw new CommandFailure(ExitStatus.FAILED, answer.problem());
         }
@@ -155,8 +137,7 @@ public final class RejoinCommand implements Callable<Integer> {
     private void say(String progress) {
         if (!progress.equals(told)) {
             told = progress;
-            spec.commandLine().getErr().println(role + " " + id + ": " + progress);
-            spec.commandLine().getErr().flush();
+            printErr(role + " " + id + ": " + progress);
         }
     }
 

@@ -7,6 +7,7 @@ import io.synod.cli.remote.RetentionClient.Told;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
@@ -14,14 +15,11 @@ import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,15 +31,11 @@ import tools.jackson.databind.node.ObjectNode;
                 "\"set LIMITS\" changes the limits for all learners, and needs an operator's token. Before it lowers a "
                         + "limit, it says what would be dropped, and asks."
         })
-public final class RetentionCommand implements Callable<Integer> {
+public final class RetentionCommand extends Subcommand {
 
     enum Action {
         SHOW, SET
     }
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -86,9 +80,8 @@ public final class RetentionCommand implements Callable<Integer> {
     @SuppressWarnings("SystemConsoleNull") // from Java 25 on it is null again without a terminal
     private boolean isLoweringConfirmed(List<Told> learners) {
         List<String> losses = RetentionClient.losses(learners);
-        PrintWriter err = spec.commandLine().getErr();
-        losses.forEach(line -> err.println("synod: " + line));
-        err.flush();
+        losses.forEach(line -> err().println("synod: " + line));
+        err().flush();
         if (confirmed || losses.isEmpty()) {
             return confirmed;
         }
@@ -105,11 +98,10 @@ public final class RetentionCommand implements Callable<Integer> {
     }
 
     private void print(RetentionStatus status, List<Told> learners) {
-        PrintWriter out = spec.commandLine().getOut();
         if (format == OutputFormat.JSON) {
-            out.println(json(status, learners));
+            out().println(json(status, learners));
         } else {
-            explain(status, out);
+            explain(status, out());
             if (!learners.isEmpty()) {
                 TextTable table = new TextTable("LEARNER", "FIRST", "HOLDS");
                 for (Told told : learners) {
@@ -117,10 +109,10 @@ public final class RetentionCommand implements Callable<Integer> {
                     table.row(told.name(), own == null ? "-" : own.firstInstance(),
                             own == null ? told.problem() : own.learnerLimits());
                 }
-                table.print(out);
+                table.print(out());
             }
         }
-        out.flush();
+        out().flush();
     }
 
     private static void explain(RetentionStatus status, PrintWriter out) {

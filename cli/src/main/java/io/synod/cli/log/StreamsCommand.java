@@ -5,6 +5,7 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.LearnerException;
@@ -20,14 +21,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,11 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
                 "Each line has a name, and the position and the time of that stream's last value, separated by tabs "
                         + "or as a JSON object."
         })
-public final class StreamsCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
+public final class StreamsCommand extends Subcommand {
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -68,7 +62,7 @@ public final class StreamsCommand implements Callable<Integer> {
         try (ClusterAccess access = cluster.open()) {
             Learners learners = access.learners();
             // Standard output belongs to the process, so it stays open.
-            print(learners, new PositionWriter(new FileOutputStream(FileDescriptor.out)), spec.commandLine().getErr());
+            print(learners, new PositionWriter(new FileOutputStream(FileDescriptor.out)), err());
         } catch (Failure e) {
             throw new CommandFailure(statusOf(e), String.valueOf(e.getMessage()), e);
         }

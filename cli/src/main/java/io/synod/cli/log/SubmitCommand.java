@@ -8,6 +8,7 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.LineReader;
 import io.synod.cli.shared.OnSignal;
+import io.synod.cli.shared.Subcommand;
 import io.synod.client.ClientSettings;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.Failure;
@@ -31,17 +32,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod submit}: a value, or each line of standard input, in order. */
 @Command(
@@ -52,17 +50,13 @@ import picocli.CommandLine.Spec;
                         + "in time.",
                 "The exit status is 0 only if all values were delivered."
         })
-public final class SubmitCommand implements Callable<Integer> {
+public final class SubmitCommand extends Subcommand {
 
     private static final int BATCH_LINES_MAX = 1_024;
     private static final String RAW_HINT = "; --raw submits bytes as they are";
     private static final int OUTSTANDING_MAX = 16_384;
     private static final long WINDOW_BYTES = 8L << 20;
     private static final long NOTICE_DELAY_SECONDS = 2;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -123,7 +117,6 @@ public final class SubmitCommand implements Callable<Integer> {
 
     private ExitStatus submitEach(ClusterAccess access) throws IOException, InterruptedException {
         int valueBytesMax = access.valueBytesMax();
-        PrintWriter err = spec.commandLine().getErr();
         // Standard output belongs to the process, and stays open until the process ends.
         SubmitReport report =
                 new SubmitReport(outstanding,
@@ -133,7 +126,7 @@ public final class SubmitCommand implements Callable<Integer> {
         Supplier<List<StreamCalls>> learners = labels.isEmpty() ? List::of : access.knownLearners()::streamCalls;
         try (Callbacks callbacks = new Callbacks();
                 Appender appender = new Appender(access.submitter(), learners, callbacks, true);
-                OnSignal _ = OnSignal.undo(() -> drain(appender, err))) {
+                OnSignal _ = OnSignal.undo(() -> drain(appender, err()))) {
             if (!labels.isEmpty()) {
                 appender.requireStreams();
             }
@@ -142,9 +135,9 @@ public final class SubmitCommand implements Callable<Integer> {
             if (appender.submitter() instanceof NodeSubmitter own) {
                 ClientProcess.requireAlive(own.node().loop());
             }
-            tally.summary(appender.hasOpenedSession(), System.nanoTime() - startNanos).forEach(err::println);
+            tally.summary(appender.hasOpenedSession(), System.nanoTime() - startNanos).forEach(err()::println);
             if (stoppedEarly) {
-                err.println("synod: stopped there; nothing after line " + submitted + " of the input was submitted");
+                err().println("synod: stopped there; nothing after line " + submitted + " of the input was submitted");
             }
             if (mistake != null) {
                 throw mistake;
@@ -168,7 +161,7 @@ public final class SubmitCommand implements Callable<Integer> {
             }
             lines.flush();
         }
-        spec.commandLine().getErr().println(values.size() + " delivered in one append");
+        err().println(values.size() + " delivered in one append");
         return ExitStatus.OK;
     }
 
@@ -243,7 +236,7 @@ public final class SubmitCommand implements Callable<Integer> {
             }
             if (number == 1) {
                 CompletableFuture.delayedExecutor(NOTICE_DELAY_SECONDS, TimeUnit.SECONDS)
-                        .execute(() -> tellWhyItWaits(appender, spec.commandLine().getErr()));
+                        .execute(() -> tellWhyItWaits(appender, err()));
             }
             appender.submit(admitted.stream().map(labels::attachTo).toList(),
                     (first, count, outcome) -> report.add(number + first,

@@ -5,6 +5,7 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
 import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.LogPages;
@@ -15,16 +16,12 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod tail}: the delivered log, as one learner has it. Of the same log any learner gives the same lines. */
 @Command(
@@ -37,11 +34,7 @@ import picocli.CommandLine.Spec;
                         + "leave it out.",
                 "Any learner prints the same lines for the same part of the log."
         })
-public final class TailCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
+public final class TailCommand extends Subcommand {
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -107,7 +100,7 @@ public final class TailCommand implements Callable<Integer> {
             }
             var _ = StreamClient.withinLimits(() -> streams.stream().map(StreamLimits::stream).toList());
         }
-        if (reverse && (follow || consumer != null || spec.commandLine().getParseResult().hasMatchedOption("--from"))) {
+        if (reverse && (follow || consumer != null || isGiven("--from"))) {
             throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
         }
         String name = consumer;
@@ -128,25 +121,24 @@ public final class TailCommand implements Callable<Integer> {
     /** @param client moves the consumer; null without one */
     private void print(ClusterAccess access, @Nullable StreamClient client) throws IOException, InterruptedException {
         JsonCalls first = access.learner(learner);
-        PrintWriter err = spec.commandLine().getErr();
         try (OutputStream out = new FileOutputStream(FileDescriptor.out);
                 LearnerFeed feed = new LearnerFeed(first, from, streams, learner == null ? access.direct() : null)) {
             LogPrinter.Options options = new LogPrinter.Options(follow, limit, format);
             PositionWriter lines = new PositionWriter(out);
             if (reverse) {
-                new LogPrinter(feed, options, lines, err)
+                new LogPrinter(feed, options, lines, err())
                         .runBackwards(new LogPages(learner == null ? access.learners() : first.asLearner(), streams));
                 return;
             }
             if (client == null || consumer == null) {
-                new LogPrinter(feed, options, lines, err).run((_, _) -> {});
+                new LogPrinter(feed, options, lines, err()).run((_, _) -> {});
             } else {
                 Learners known = access.learners();
                 new ConsumerTail(client, new ConsumerClient(() -> feed.learnersOr(known), consumer), feed, options,
-                        lines, err).run(from);
+                        lines, err()).run(from);
             }
             if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
-                err.println("read up to " + feed.feed().from());
+                err().println("read up to " + feed.feed().from());
             }
         }
     }

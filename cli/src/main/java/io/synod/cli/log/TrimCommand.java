@@ -9,24 +9,21 @@ import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.RoleType;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod trim}: asks the trimmer to have the acceptors drop what the trim quorum of learners holds. */
 @Command(
@@ -36,13 +33,9 @@ import picocli.CommandLine.Spec;
                 "The trim is refused unless a trim quorum of learners has stored those instances. The refusal names "
                         + "the learner that is behind."
         })
-public final class TrimCommand implements Callable<Integer> {
+public final class TrimCommand extends Subcommand {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -72,8 +65,7 @@ public final class TrimCommand implements Callable<Integer> {
         if (!answer.isOk()) {
             throw new CommandFailure(status(answer.status()), answer.problem());
         }
-        spec.commandLine().getOut().println(text(answer.as(TrimResult.class)));
-        spec.commandLine().getOut().flush();
+        printOut(text(answer.as(TrimResult.class)));
         return ExitStatus.OK.code();
     }
 
@@ -91,13 +83,9 @@ public final class TrimCommand implements Callable<Integer> {
         Iterator<NodeResponse> learners = candidates(file).iterator();
         while (true) {
             JsonCalls rest = new JsonCalls(learners.next(), cluster.calls(file));
-            try {
-                JsonCalls.Answer answer = rest.post("/actuator/trim", request(), ANSWER_MAX);
-                if (!learners.hasNext() || answer.as(Problem.class).type() != ProblemType.MAY_NOT_TRIM) {
-                    return answer;
-                }
-            } catch (IOException e) {
-                throw rest.unreachable(e);
+            JsonCalls.Answer answer = rest.ask("/actuator/trim", request(), ANSWER_MAX);
+            if (!learners.hasNext() || answer.as(Problem.class).type() != ProblemType.MAY_NOT_TRIM) {
+                return answer;
             }
         }
     }

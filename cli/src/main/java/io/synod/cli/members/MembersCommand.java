@@ -12,6 +12,7 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
 import io.synod.cli.site.Site;
 import io.synod.cli.status.LocalServices;
@@ -31,15 +32,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code synod members}: lists the members of a cluster, and changes them while the cluster runs. */
@@ -55,7 +53,7 @@ import tools.jackson.databind.json.JsonMapper;
                 + "With HOST:PORT it uses a process that you started. After synod init --add, HOST alone is enough.",
         "\"lead ID\" makes the leader hand over to the proposer or replica with that id."
 })
-public final class MembersCommand implements Callable<Integer> {
+public final class MembersCommand extends Subcommand {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
     private static final int PORT_MAX = 65_535;
@@ -111,13 +109,9 @@ public final class MembersCommand implements Callable<Integer> {
             description = "the output format; json prints one object per line (default: text)")
     private OutputFormat format = OutputFormat.TEXT;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         ClusterFile file = cluster.read();
         if (confirmed && (action == null || action == Action.add || action == Action.lead)) {
             throw new CommandFailure(ExitStatus.USAGE, "only remove, replace and move take --yes");
@@ -241,7 +235,7 @@ public final class MembersCommand implements Callable<Integer> {
     }
 
     private void print(Members members) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (format == OutputFormat.JSON) {
             out.println(JsonMapper.shared().writeValueAsString(members));
             out.flush();

@@ -7,23 +7,20 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.LocalServices;
 import io.synod.cli.status.ServiceState;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod upgrade}: raises the protocol level once every service can speak it. */
 @Command(name = "upgrade", description = {
@@ -32,7 +29,7 @@ import picocli.CommandLine.Spec;
                 + "refused. Clients of version 0.4.0 or later keep working.",
         "While older clients are running, the command names them and changes nothing."
 })
-public final class UpgradeCommand implements Callable<Integer> {
+public final class UpgradeCommand extends Subcommand {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
 
@@ -46,14 +43,9 @@ public final class UpgradeCommand implements Callable<Integer> {
     @Option(names = "--cut-off-clients", description = "upgrade even if clients before version 0.4.0 are running")
     private boolean cutOffClients;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         ClusterFile file = cluster.read();
         MembersCalls members = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
         int present = members.look().level();
@@ -73,10 +65,9 @@ public final class UpgradeCommand implements Callable<Integer> {
             List<String> cutOff = olderClients(services, highest);
             members.change(Map.of("level", highest));
             progress.clear();
-            cutOff.forEach(client -> out.println("the client at " + client + " is cut off"));
+            cutOff.forEach(client -> out().println("the client at " + client + " is cut off"));
         }
-        out.println("all speak protocol level " + highest + (highest > present ? " now" : " already"));
-        out.flush();
+        printOut("all speak protocol level " + highest + (highest > present ? " now" : " already"));
         return ExitStatus.OK.code();
     }
 

@@ -16,6 +16,7 @@ import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.site.Site;
 import io.synod.cli.startup.StartUp;
 import io.synod.cli.status.ClusterState;
@@ -32,13 +33,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod recover}: begins a new log from the learners' stores, when a quorum of acceptors is lost for good. */
 @Command(name = "recover", description = {
@@ -49,7 +47,7 @@ import picocli.CommandLine.Spec;
         "With --cluster, the services that answer restart in the new log. A member that is lost and does not answer is "
                 + "left out of the new log."
 })
-public final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand extends Subcommand {
 
     private static final int START_SECONDS_MAX = 60;
     private static final long LOOK_MILLIS = 500;
@@ -78,14 +76,10 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "perform the recovery")
     private boolean yes;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
-        Continuation continuation = remote.isGiven(spec, List.of("--data"), List.of("--token-file"))
+        Progress progress = newProgress();
+        Continuation continuation = remote.isGiven(spec(), List.of("--data"), List.of("--token-file"))
                 ? recoverRemotely(progress)
                 : recoverHere(progress);
         sayContinued(continuation, progress);
@@ -134,7 +128,7 @@ public final class RecoverCommand implements Callable<Integer> {
         Roster now = new RemoteNewLog(roster, members, continuation, remote.calls(), progress)
                 .fromLearners(lostLearners, surviving.level());
         Site.follow(remote.file(), now, progress::line);
-        ClusterState.ofMembers(now).print(spec.commandLine().getOut());
+        ClusterState.ofMembers(now).print(out());
         return continuation;
     }
 
@@ -178,9 +172,9 @@ public final class RecoverCommand implements Callable<Integer> {
     private void requireYes(SurvivingLog found, List<String> more) {
         found.requireRecoverable();
         if (!yes) {
-            found.account().forEach(spec.commandLine().getOut()::println);
-            more.forEach(spec.commandLine().getOut()::println);
-            spec.commandLine().getOut().flush();
+            found.account().forEach(out()::println);
+            more.forEach(out()::println);
+            out().flush();
             throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; "
                     + (found.hasSurplus() ? "--give-up --yes" : "--yes")
                     + " begins the new log, which cannot be undone");
@@ -217,7 +211,7 @@ public final class RecoverCommand implements Callable<Integer> {
         disk.sync(directory.planFile());
         disk.syncParent(directory.planFile());
         StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAll();
-        UpCommand.print(directory, next, spec.commandLine().getOut());
+        UpCommand.print(directory, next, out());
         return continuation;
     }
 

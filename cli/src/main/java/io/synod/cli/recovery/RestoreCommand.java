@@ -17,6 +17,7 @@ import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.site.Site;
 import io.synod.cli.startup.StartUp;
 import io.synod.cli.status.ClusterState;
@@ -32,14 +33,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod restore}: starts a new cluster whose log continues from a backup. */
 @Command(name = "restore", description = {
@@ -50,7 +48,7 @@ import picocli.CommandLine.Spec;
         "With --cluster, that cluster's running services load the backup and restart in a new log. Their previous data "
                 + "is kept under another name."
 })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends Subcommand {
 
     private static final int START_SECONDS_MAX = 60;
 
@@ -78,15 +76,11 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--port-offset", paramLabel = "N", description = "a number to add to every port (default: 0)")
     private int portOffset;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         BackupDirectory directory = new BackupDirectory(backup, new Disk(), progress::line);
-        if (remote.isGiven(spec, List.of("--data", "--acceptors", "--port-offset"),
+        if (remote.isGiven(spec(), List.of("--data", "--acceptors", "--port-offset"),
                 List.of("--token-file", "--yes"))) {
             restoreRemotely(directory, progress);
             return ExitStatus.OK.code();
@@ -129,7 +123,7 @@ public final class RestoreCommand implements Callable<Integer> {
             restoration.place(plan);
             StartUp.prepare(target, plan, retention, progress, START_SECONDS_MAX).startAll();
             restoration.succeed();
-            UpCommand.print(target, plan, spec.commandLine().getOut());
+            UpCommand.print(target, plan, out());
             Continuation taken = Objects.requireNonNull(plan.continuation());
             new RestoredErasures(whole, target.calls(), progress::line)
                     .report(Roster.find(ClusterFile.read(target.planFile()), target.calls()), taken.instance(), false);
@@ -170,7 +164,7 @@ public final class RestoreCommand implements Callable<Integer> {
             Roster now = new RemoteNewLog(roster, roster.members(), continuation, remote.calls(), progress)
                     .fromBackup(source, () -> requireRestorable(remote.roster(), note));
             Site.follow(remote.file(), now, progress::line);
-            ClusterState.ofMembers(now).print(spec.commandLine().getOut());
+            ClusterState.ofMembers(now).print(out());
             erasures.report(now, continuation.instance(), areErasuresKnown);
             RecoverCommand.sayContinued(continuation, progress);
         }

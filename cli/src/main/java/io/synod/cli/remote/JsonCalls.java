@@ -131,6 +131,19 @@ public final class JsonCalls {
         return call(path, json, wait);
     }
 
+    /**
+     * Gets a path, or posts JSON if there is some, for a command that cannot go on without an answer.
+     *
+     * @throws CommandFailure if there is none
+     */
+    public Answer ask(String path, @Nullable String json, Duration wait) {
+        try {
+            return call(path, json, wait);
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
     private Answer call(String path, @Nullable String json, Duration wait) throws IOException {
         try {
             return answer(endpoint.call(path, json, wait));

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -329,12 +328,7 @@ public final class MembersCalls {
                 surveyedNanos = System.nanoTime();
             }
             progress.accept(catchingUp + waitsFor);
-            try {
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
-            }
+            Pause.millis(LOOK_MILLIS);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.synod.cli.remote;
 import io.synod.answer.NodeDescriptor.KeyInfo;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.key.KeyFile;
@@ -70,9 +71,8 @@ public final class Roster {
     private static Roster discover(MemberDiscovery discovery, boolean waitsForAll) {
         try {
             return discovery.run(waitsForAll);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
+        } catch (InterruptedException _) {
+            throw Pause.interrupted();
         }
     }
 

@@ -6,6 +6,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.health.HistoryHealth;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
@@ -15,12 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod repair}: fills the instances that no member has from a copy, within the running log. */
 @Command(name = "repair", description = {
@@ -31,14 +29,10 @@ import picocli.CommandLine.Spec;
         "The exit status is 0 if nothing is lost any more, and 6 if something still is. It is 3 if the directory or "
                 + "the request is refused, and 5 if a learner that is needed does not answer."
 })
-public final class RepairCommand implements Callable<Integer> {
+public final class RepairCommand extends Subcommand {
 
     private static final Duration STORED_MAX = Duration.ofSeconds(10);
     private static final long LOOK_MILLIS = 200;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private final ClusterOption option = new ClusterOption();
@@ -53,7 +47,7 @@ public final class RepairCommand implements Callable<Integer> {
     public Integer call() {
         SourceStore source = SourceStore.in(from);
         RepairedCluster cluster = new RepairedCluster(option);
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         InstanceRanges offered = null;
         for (NodeResponse learner : candidates(cluster, progress)) {
             InstanceRanges needed = neededBy(learner, cluster.history());
@@ -65,7 +59,7 @@ public final class RepairCommand implements Callable<Integer> {
         if (!history.unavailable().isEmpty()) {
             throw cluster.unavailable();
         }
-        say(offered == null ? "Nothing was filled, since no learner is known to lack what the others lack too."
+        printOut(offered == null ? "Nothing was filled, since no learner is known to lack what the others lack too."
                 + " 'synod scrub' looks for damage."
                 : history.givenUp().isEmpty() ? "Nothing is lost now. Other learners heal without a command."
                         : "Still lost, and given up: " + history.givenUp().inWords() + ".");
@@ -111,7 +105,7 @@ public final class RepairCommand implements Callable<Integer> {
             throw repair.gained().isEmpty() ? e : new CommandFailure(ExitStatus.FAILED,
                     learner + " has filled " + repair.gained().inWords() + ", and then failed: " + e.getMessage(), e);
         }
-        say(learner + " has filled " + repair.gained().inWords() + " from " + from + ", which has "
+        printOut(learner + " has filled " + repair.gained().inWords() + " from " + from + ", which has "
                 + offered.inWords() + ".");
         // Instances at the end of a log are stored a moment after they are delivered.
         long endNanos = System.nanoTime() + STORED_MAX.toNanos();
@@ -125,10 +119,5 @@ public final class RepairCommand implements Callable<Integer> {
             throw gone;
         }
         return offered;
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
     }
 }

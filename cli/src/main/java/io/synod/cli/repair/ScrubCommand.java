@@ -9,20 +9,17 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.retention.Census;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod scrub}: has learners check their stores now, and says what they find and heal. */
 @Command(name = "scrub", description = {
@@ -32,13 +29,9 @@ import picocli.CommandLine.Spec;
         "The exit status is 0 if all damage is healed or given up, and 6 if no member has some instances. Otherwise it "
                 + "is 3 if a learner cannot scrub, 4 if one makes no progress, and 5 if one does not answer."
 })
-public final class ScrubCommand implements Callable<Integer> {
+public final class ScrubCommand extends Subcommand {
 
     private static final long LOOK_MILLIS = 500;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private final ClusterOption option = new ClusterOption();
@@ -53,7 +46,7 @@ public final class ScrubCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RepairedCluster cluster = new RepairedCluster(option);
-        Progress progress = new Progress(spec.commandLine().getErr(), Progress.isTerminal());
+        Progress progress = newProgress();
         List<WatchedScrub> running = new ArrayList<>();
         for (NodeResponse one : learner == null ? cluster.learners() : List.of(cluster.roster().learner(learner))) {
             try {
@@ -78,7 +71,7 @@ public final class ScrubCommand implements Callable<Integer> {
                     failures.stream().map(CommandFailure::getMessage).collect(Collectors.joining("\n")));
         }
         Stream.of(cluster.history().note(), cluster.history().problem()).filter(line -> !line.isEmpty())
-                .forEach(this::say);
+                .forEach(this::printOut);
         return ExitStatus.OK.code();
     }
 
@@ -92,13 +85,9 @@ public final class ScrubCommand implements Callable<Integer> {
 
     private static WatchedScrub begin(NodeResponse learner, JsonCalls calls) {
         HistoryStatus.ScrubStatus before = Objects.requireNonNull(statusOf(learner).scrub());
-        try {
-            JsonCalls.Answer answer = calls.post("/actuator/scrub", "{}", RepairedCluster.ANSWER_MAX);
-            return new WatchedScrub(learner.node(), RepairedCluster.require(calls, answer).as(ScrubBegun.class).pass(),
-                    before, System.nanoTime());
-        } catch (IOException e) {
-            throw calls.unreachable(e);
-        }
+        JsonCalls.Answer answer = calls.ask("/actuator/scrub", "{}", RepairedCluster.ANSWER_MAX);
+        return new WatchedScrub(learner.node(), RepairedCluster.require(calls, answer).as(ScrubBegun.class).pass(),
+                before, System.nanoTime());
     }
 
     private boolean hasEnded(WatchedScrub scrub, RepairedCluster cluster) {
@@ -107,7 +96,7 @@ public final class ScrubCommand implements Callable<Integer> {
                     System.nanoTime())) {
                 return false;
             }
-            say(scrub.outcome());
+            printOut(scrub.outcome());
         } catch (CommandFailure e) {
             failures.add(e);
         }
@@ -120,10 +109,5 @@ public final class ScrubCommand implements Callable<Integer> {
             throw unable;
         }
         return Objects.requireNonNull(learner.view().descriptor().history());
-    }
-
-    private void say(String line) {
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
     }
 }

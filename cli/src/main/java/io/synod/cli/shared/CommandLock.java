@@ -66,12 +66,7 @@ public final class CommandLock implements AutoCloseable {
                 throw new CommandFailure(ExitStatus.REFUSED, "another command has kept " + file + " locked for "
                         + WAIT_MAX.toMinutes() + " minutes; nothing was done");
             }
-            try {
-                Thread.sleep(LOOK);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
-            }
+            Pause.millis(LOOK.toMillis());
         }
     }
 

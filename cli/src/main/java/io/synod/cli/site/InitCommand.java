@@ -6,6 +6,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.FormingLevelOption;
 import io.synod.cli.shared.RetentionOption;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
@@ -14,20 +15,16 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod init}: writes keys, tokens and a folder for each host of a cluster of replicas. */
 @Command(name = "init", description = {
@@ -36,7 +33,7 @@ import picocli.CommandLine.Spec;
                 + "to other commands.",
         "--add and --refresh ask the running cluster who its members are."
 })
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends Subcommand {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9:][A-Za-z0-9.:_-]*");
@@ -67,10 +64,6 @@ public final class InitCommand implements Callable<Integer> {
             description = "rewrite the folders of all members, after you have changed the keys, tokens or replica.yml "
                     + "in DIR")
     private boolean refresh;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -166,9 +159,8 @@ public final class InitCommand implements Callable<Integer> {
         TextTable table = new TextTable("FOLDER", "SERVICE", "UDP", "HTTP");
         folders.forEach(folder -> table.row(folder.path(), NodeId.of(NodeType.REPLICA, folder.id()), folder.address(),
                 folder.address().port() + NodeType.HTTP_ABOVE_UDP));
-        table.print(spec.commandLine().getOut());
-        PrintWriter err = spec.commandLine().getErr();
-        Stream.of(next).forEach(err::println);
-        err.flush();
+        table.print(out());
+        Stream.of(next).forEach(err()::println);
+        err().flush();
     }
 }

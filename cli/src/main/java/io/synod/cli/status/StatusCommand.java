@@ -9,6 +9,7 @@ import io.synod.cli.shared.Durations;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Pause;
+import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
 import io.synod.health.ClusterReport;
@@ -21,14 +22,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod status}: shows the cluster's health, and the state of each process. */
 @Command(name = "status", description = {
@@ -42,7 +40,7 @@ import picocli.CommandLine.Spec;
                 + "It is 5 if no process runs or answers, and 1 otherwise. With --ready it is 0 if the "
                 + "cluster takes values, and 1 if not."
 })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends Subcommand {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
     /** The time between the two surveys from which the throughput is computed. */
@@ -79,15 +77,11 @@ public final class StatusCommand implements Callable<Integer> {
                     + "exit status is 0 if so, and 3 if that member must wait for another")
     private @Nullable String spared;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
-
     private List<String> remarks = List.of();
 
     @Override
     public Integer call() {
-        file = ClusterOption.file(file, spec.commandLine().getParseResult().hasMatchedOption("--data"));
+        file = ClusterOption.file(file, isGiven("--data"));
         String node = spared;
         if (node != null) {
             return tellWhetherSpared(node).code();
@@ -109,7 +103,7 @@ public final class StatusCommand implements Callable<Integer> {
             Pause.millis(BETWEEN_LOOKS.toMillis());
             now = look.get();
         }
-        print(now, before, spec.commandLine().getOut());
+        print(now, before, out());
         if (!now.report().anyRuns()) {
             return ExitStatus.UNREACHABLE.code();
         }
@@ -135,7 +129,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private RemoteCluster remote(Path elsewhere) {
-        if (spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+        if (isGiven("--data")) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--data and --cluster both select a cluster; give only one of them");
         }
@@ -159,23 +153,20 @@ public final class StatusCommand implements Callable<Integer> {
             throw new CommandFailure(ExitStatus.UNREACHABLE, "no member of the cluster answers");
         }
         String need = report.needOf(node, remote == null ? Set.of() : remote.stopping());
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(need == null ? node + " may stop" : node + " must not stop yet: " + need);
+        out().println(need == null ? node + " may stop" : node + " must not stop yet: " + need);
         if (need != null && remote != null) {
-            remote.adviceOnPods().forEach(out::println);
+            remote.adviceOnPods().forEach(out()::println);
         }
-        out.flush();
+        out().flush();
         return need == null ? ExitStatus.OK : ExitStatus.REFUSED;
     }
 
     private ExitStatus tellWhetherReady() {
-        PrintWriter out = spec.commandLine().getOut();
         try {
             ClusterState state = look().get();
             Verdict verdict = Verdict.of(state.report(), null);
-            out.println(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null, remarks)
+            printOut(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null, remarks)
                     : hint(verdict.toString()));
-            out.flush();
             return state.report().takesValues() ? ExitStatus.OK : ExitStatus.FAILED;
         } catch (CommandFailure e) {
             // The absence of a local cluster is a valid result of this command.
@@ -185,20 +176,19 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private ExitStatus watch(Supplier<ClusterState> look, Duration pause) {
-        PrintWriter out = spec.commandLine().getOut();
         boolean rewrite = format == OutputFormat.TEXT && isAtATerminal();
         ClusterState before = null;
         if (rewrite) {
-            out.print(HOME + ERASE_BELOW);
+            out().print(HOME + ERASE_BELOW);
         }
-        while (!out.checkError()) {
+        while (!out().checkError()) {
             ClusterState now = look.get();
             StringWriter text = new StringWriter();
             print(now, before, new PrintWriter(text));
-            out.print(rewrite
+            out().print(rewrite
                     ? HOME + text.toString().replace("\n", ERASE_TO_END_OF_LINE + "\n") + ERASE_BELOW
                     : text + (format == OutputFormat.TEXT ? System.lineSeparator() : ""));
-            out.flush();
+            out().flush();
             before = now;
             Pause.millis(pause.toMillis());
         }

@@ -7,6 +7,7 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.LogPages;
@@ -29,14 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod export}: the values of the log as lines of JSON, which {@link ImportCommand} takes. */
 @Command(
@@ -46,14 +44,10 @@ import picocli.CommandLine.Spec;
                 "The export has all that was acknowledged before the command began. It leaves out erased values, and "
                         + "the values of replicated objects and locks."
         })
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends Subcommand {
 
     private static final String EARLIEST = "earliest";
     private static final int BUFFER_BYTES = 64 << 10;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -89,7 +83,7 @@ public final class ExportCommand implements Callable<Integer> {
         boolean isTerminal = Progress.isTerminal()
                 && (target != null || Optional.ofNullable(System.console()).filter(Console::isTerminal).isEmpty());
         try (ClusterAccess access = cluster.open();
-                ProgressBar bar = new ProgressBar(spec.commandLine().getErr(), ProgressBar.Style.of(quiet, isTerminal),
+                ProgressBar bar = new ProgressBar(err(), ProgressBar.Style.of(quiet, isTerminal),
                         System::nanoTime)) {
             Learners learners = access.learners();
             writeTo(target, out -> export(learners, begin, out, bar)).forEach(bar::line);

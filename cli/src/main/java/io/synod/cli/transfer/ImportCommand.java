@@ -6,6 +6,7 @@ import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
+import io.synod.cli.shared.Subcommand;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.PseudoConsumers;
@@ -17,14 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code synod import}: appends lines of JSON to the log, each once and in order, however often it is run. */
 @Command(
@@ -35,16 +33,12 @@ import picocli.CommandLine.Spec;
                         + "\"Booked\"}, \"value\":\"text\"}. Only the value is required.",
                 "The log records how far the import is. After an interruption, run the same command again."
         })
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand extends Subcommand {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** So many characters of a file's name fit into the name of a consumer, in any script. */
     private static final int NAME_CHARS_MAX = 56;
     private static final int UNKNOWN_TOTAL = -1;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli before anything runs
-    private CommandSpec spec;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
@@ -71,7 +65,7 @@ public final class ImportCommand implements Callable<Integer> {
         Path regular = source != null && Files.isRegularFile(source) ? source : null;
         String known = nameOf(regular);
         try (ClusterAccess access = cluster.openToWrite();
-                ProgressBar bar = new ProgressBar(spec.commandLine().getErr(),
+                ProgressBar bar = new ProgressBar(err(),
                         ProgressBar.Style.of(quiet, Progress.isTerminal()), System::nanoTime)) {
             int bytesMax = access.valueBytesMax();
             int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
