@@ -35,12 +35,6 @@ public final class ClientNode implements AutoCloseable {
 
     private static final long STOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-    /** Makes the node's role. */
-    @FunctionalInterface
-    public interface RoleFactory {
-        Role make(RandomGenerator random);
-    }
-
     private final List<OutputSink> sinks;
     private final Node node;
     private final EventLoop loop;
@@ -56,20 +50,6 @@ public final class ClientNode implements AutoCloseable {
     /** Returns a source of randomness for a role, with a seed that no other process has. */
     public static RandomGenerator newRandom() {
         return new SplittableRandom(new SecureRandom().nextLong());
-    }
-
-    /**
-     * Creates a node and starts it at once. If {@code outputs} needs a reference to the node's loop, use
-     * {@link #of(ClusterFile, Role)} instead.
-     *
-     * @param outputs takes the role's outputs, on the loop's thread
-     * @throws IOException if no UDP socket can be opened
-     */
-    public static ClientNode start(ClusterFile cluster, RoleFactory roles, OutputSink outputs) throws IOException {
-        ClientNode node = of(cluster, roles.make(newRandom()));
-        node.addOutputs(outputs);
-        node.start();
-        return node;
     }
 
     /**

@@ -98,12 +98,8 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
         };
     }
 
-    /** Returns whether the configuration gives a list or a count for the nodes of a type. */
-    static boolean isSet(PropertyValues cluster, NodeType type) {
-        return !isNobody(cluster, type);
-    }
-
-    private static boolean isNobody(PropertyValues cluster, NodeType type) {
+    /** Returns whether the configuration gives neither a list nor a count for the nodes of a type. */
+    static boolean isNobody(PropertyValues cluster, NodeType type) {
         Integer count = cluster.find(countProperty(type));
         return cluster.get(listProperty(type)).isEmpty() && (count == null || count == 0);
     }

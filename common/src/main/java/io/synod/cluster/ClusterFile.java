@@ -247,7 +247,7 @@ public final class ClusterFile {
     public List<NodeId> namedNodes() {
         boolean hasHost = values.find(PaxosProperties.HOST) != null;
         return addresses.addresses().keySet().stream()
-                .filter(node -> hasHost || ClusterAddresses.isSet(values, node.type())
+                .filter(node -> hasHost || !ClusterAddresses.isNobody(values, node.type())
                         || http.containsKey(PropertyNames.uniform(HTTP + node)))
                 .toList();
     }

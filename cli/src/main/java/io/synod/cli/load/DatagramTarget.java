@@ -8,6 +8,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.client.Client;
 import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.runtime.loop.LoopUnavailableException;
@@ -84,31 +85,25 @@ public final class DatagramTarget implements LoadTarget {
     }
 
     private void driveClosedLoop(LoadGenerator load) throws InterruptedException {
-        ClosedLoopLoad[] role = new ClosedLoopLoad[1];
         LoadStatistics statistics = load.statistics();
-        try (LoadSubscription subscription = new LoadSubscription(options.subscribe, calls, statistics, load::fail);
-                ClientProcess process = ClientProcess.start(
-                        cluster,
-                        random -> role[0] = new ClosedLoopLoad(new Client(settings, random), statistics,
-                                options.outstanding, options.values(), subscription::opened),
-                        _ -> {})) {
-            subscription.attach(role[0], process.loop());
-            open(load, process, role[0]);
+        LoadSubscription subscription = new LoadSubscription(options.subscribe, calls, statistics, load::fail);
+        ClosedLoopLoad role = new ClosedLoopLoad(new Client(settings, ClientNode.newRandom()), statistics,
+                options.outstanding, options.values(), subscription::opened);
+        try (subscription; ClientProcess process = ClientProcess.start(cluster, role)) {
+            subscription.attach(role, process.loop());
+            open(load, process, role);
             load.begin();
             while (!load.awaitOver(WATCH)) {
                 process.requireAlive();
             }
-            finish(load, process, role[0]);
+            finish(load, process, role);
         }
     }
 
     private void driveOpenLoop(LoadGenerator load) throws IOException, InterruptedException {
-        OpenLoopLoad[] role = new OpenLoopLoad[1];
-        try (ClientProcess process = ClientProcess.start(
-                cluster,
-                random -> role[0] =
-                        new OpenLoopLoad(new Client(settings, random), load, options.outstanding, options.values()),
-                _ -> {})) {
+        OpenLoopLoad role = new OpenLoopLoad(new Client(settings, ClientNode.newRandom()), load, options.outstanding,
+                options.values());
+        try (ClientProcess process = ClientProcess.start(cluster, role)) {
             process.loop().whenEnded(() -> {
                 try {
                     process.requireAlive();
@@ -116,13 +111,13 @@ public final class DatagramTarget implements LoadTarget {
                     load.fail(e);
                 }
             });
-            open(load, process, role[0]);
+            open(load, process, role);
             load.offer(dueNanos -> {
-                role[0].offer(dueNanos);
+                role.offer(dueNanos);
                 // The loop's own timer counts in milliseconds. If the mailbox is full, the loop comes round anyway.
                 process.loop().execute((_, _) -> {});
             });
-            finish(load, process, role[0]);
+            finish(load, process, role);
         }
     }
 

@@ -4,8 +4,8 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
+import io.synod.role.Role;
 import io.synod.runtime.IncompatibleNodeException;
-import io.synod.runtime.OutputSink;
 import io.synod.runtime.loop.EventLoop;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +19,12 @@ public final class ClientProcess implements AutoCloseable {
         this.node = node;
     }
 
-    /**
-     * Starts the loop.
-     *
-     * @param outputs takes what the role hands out, on the loop's thread
-     */
-    public static ClientProcess start(ClusterFile cluster, ClientNode.RoleFactory roles, OutputSink outputs) {
+    /** Starts the loop. Nobody takes what the role hands out. */
+    public static ClientProcess start(ClusterFile cluster, Role role) {
+        ClientNode node = ClientNode.of(cluster, role);
         try {
-            return new ClientProcess(ClientNode.start(cluster, roles, outputs));
+            node.start();
+            return new ClientProcess(node);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot open a UDP socket: " + e.getMessage(), e);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Command;
 import io.synod.MachineRig;
+import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.read.LocalObjectFeed;
 import io.synod.internal.read.ObjectFeed;
 import io.synod.internal.read.learner.ConsumerAction;
@@ -164,7 +165,7 @@ class CopyRunnerTests {
         }
 
         @Override
-        public void storeSnapshot(String name, LogId log, long instance, Upload state) throws IOException {
+        public void storeSnapshot(String name, LogId log, long instance, Body state) throws IOException {
             throw notServed();
         }
 

@@ -1,6 +1,7 @@
 package io.synod.embedded.internal;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerMessages;
 import io.synod.internal.read.learner.ConsumerView;
@@ -261,7 +262,7 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     @Override
-    public void storeSnapshot(String object, LogId log, long instance, Upload state) throws IOException {
+    public void storeSnapshot(String object, LogId log, long instance, Body state) throws IOException {
         try {
             learner().checkpointCalls().put(object, instance, log.toString(), replaced -> state.source().get());
         } catch (ProblemException e) {

@@ -1,6 +1,7 @@
 package io.synod.simulation.application;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.HttpLearner;
 import io.synod.internal.read.learner.SnapshotCalls;
@@ -239,7 +240,7 @@ final class SnapshotTask<T> implements SnapshotWaiting {
         }
 
         @Override
-        public void storeSnapshot(String name, LogId log, long instance, Upload state) throws IOException {
+        public void storeSnapshot(String name, LogId log, long instance, Body state) throws IOException {
             Bytes bytes = Bytes.wrap(state.source().get().readAllBytes());
             var _ = valueOf(ask(learner -> learner.checkpoints().upload(name, log, instance, bytes)));
         }

@@ -11,6 +11,7 @@ import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
 import io.synod.client.Client;
 import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.Quorums;
@@ -107,8 +108,8 @@ public final class FailoverCommand implements Callable<Integer> {
         LoadStatistics statistics = new LoadStatistics(1);
         ClientSettings settings = file.clientSettings().withWindow(outstanding, 16L << 20).withLocates(false);
         LoadValues values = new LoadValues(VALUE_BYTES, false, 1, outstanding);
-        try (ClientProcess process = ClientProcess.start(file, random -> new ClosedLoopLoad(
-                new Client(settings, random), statistics, outstanding, values, (_, _) -> {}), _ -> {})) {
+        try (ClientProcess process = ClientProcess.start(file, new ClosedLoopLoad(
+                new Client(settings, ClientNode.newRandom()), statistics, outstanding, values, (_, _) -> {}))) {
             awaitMore(statistics);
             for (int i = 1; i <= kills; i++) {
                 process.requireAlive();

@@ -12,6 +12,7 @@ import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
 import io.synod.client.Client;
 import io.synod.client.ClientSettings;
+import io.synod.cluster.ClientNode;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.NodeType;
 import io.synod.torture.cluster.OwnCluster;
@@ -104,8 +105,8 @@ public final class ReconfigureCommand implements Callable<Integer> {
         ClusterFile file = cluster.file();
         ClientSettings settings = file.clientSettings().withWindow(outstanding, WINDOW_BYTES).withLocates(false);
         LoadValues values = new LoadValues(VALUE_BYTES, false, 1, outstanding);
-        try (ClientProcess process = ClientProcess.start(file, random -> new ClosedLoopLoad(
-                new Client(settings, random), statistics, outstanding, values, (_, _) -> {}), _ -> {})) {
+        try (ClientProcess process = ClientProcess.start(file, new ClosedLoopLoad(
+                new Client(settings, ClientNode.newRandom()), statistics, outstanding, values, (_, _) -> {}))) {
             FailoverCommand.awaitMore(statistics);
             TimeUnit.NANOSECONDS.sleep(warmup.toNanos());
             for (int i = 0; i < kills; i++) {

@@ -1,6 +1,7 @@
 package io.synod.internal.read.learner;
 
 import io.synod.cluster.http.Endpoint;
+import io.synod.cluster.http.Endpoint.Body;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.http.JsonObject;
 import io.synod.cluster.http.ProblemDetails;
@@ -181,11 +182,11 @@ public abstract class CalledLearner implements LearnerCalls {
     }
 
     @Override
-    public void storeSnapshot(String name, LogId log, long instance, Upload state)
+    public void storeSnapshot(String name, LogId log, long instance, Body state)
             throws IOException, InterruptedException {
         // The log is named in a header, because members of 0.3.0 refuse a parameter that they do not know.
         Endpoint.Reply answer = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()),
-                new Endpoint.Body(state.bytes(), state.source()),
+                state,
                 ANSWER_MAX.plusSeconds(state.bytes() / UPLOADED_BYTES_A_SECOND_MIN));
         int status = answer.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {

@@ -1,13 +1,11 @@
 package io.synod.internal.read.learner;
 
+import io.synod.cluster.http.Endpoint.Body;
 import io.synod.learner.state.ObjectHistory;
 import io.synod.protocol.LogId;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,18 +29,6 @@ public interface SnapshotCalls {
         record KeepsNothing() implements Newest {}
     }
 
-    /**
-     * The bytes of a checkpoint that is to be stored.
-     *
-     * @param source gives a new stream of all the bytes at each call, on any thread
-     */
-    record Upload(long bytes, Supplier<InputStream> source) {
-
-        public static Upload of(byte[] bytes) {
-            return new Upload(bytes.length, () -> new ByteArrayInputStream(bytes));
-        }
-    }
-
     /** Returns the first instance that the learner retains. */
     long firstInstance() throws IOException, InterruptedException;
 
@@ -56,7 +42,7 @@ public interface SnapshotCalls {
     ObjectHistory historyOf(String object) throws IOException, InterruptedException;
 
     /** Stores the state after an instance of a log. A learner of another log refuses it. */
-    void storeSnapshot(String name, LogId log, long instance, Upload state) throws IOException, InterruptedException;
+    void storeSnapshot(String name, LogId log, long instance, Body state) throws IOException, InterruptedException;
 
     /** Returns what a person does to store a short text as a snapshot at the present end of the log. */
     String howToStore(String name, String text) throws IOException, InterruptedException;

@@ -1,5 +1,6 @@
 package io.synod.internal.replicate.snapshot;
 
+import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.read.learner.SnapshotCalls;
@@ -347,7 +348,7 @@ public final class SnapshotStore {
      */
     public void store(LogId log, long instance, Spool state) throws IOException, InterruptedException {
         byte[] header = ObjectLayout.header(state.size());
-        storeAtAll(snapshots, log, instance, new SnapshotCalls.Upload(header.length + (long) state.size(),
+        storeAtAll(snapshots, log, instance, new Body(header.length + (long) state.size(),
                 () -> new SequenceInputStream(new ByteArrayInputStream(header), state.reading(0, state.size()))));
     }
 
@@ -358,10 +359,10 @@ public final class SnapshotStore {
      */
     public void storeSkips(LogId log, long instance, Set<String> positions) throws IOException, InterruptedException {
         storeAtAll(skips, log, instance,
-                SnapshotCalls.Upload.of(String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8)));
+                Body.of(String.join("\n", new TreeSet<>(positions)).getBytes(StandardCharsets.UTF_8)));
     }
 
-    private void storeAtAll(String checkpoint, LogId log, long instance, SnapshotCalls.Upload bytes)
+    private void storeAtAll(String checkpoint, LogId log, long instance, Body bytes)
             throws IOException, InterruptedException {
         List<HedgedCalls.Outcome<SnapshotCalls, Boolean>> outcomes = waiting.all(learners.get(),
                 learner -> storeAt(learner, checkpoint, log, instance, bytes), UPLOAD_GRACE_NANOS);
@@ -372,7 +373,7 @@ public final class SnapshotStore {
 
     /** Returns true when a learner has taken a checkpoint. */
     private boolean storeAt(SnapshotCalls learner, String checkpoint, LogId log, long instance,
-            SnapshotCalls.Upload bytes) throws IOException, InterruptedException {
+            Body bytes) throws IOException, InterruptedException {
         String refusal = "";
         // A copy may be ahead of a learner for a moment, and a learner stores only a few checkpoints at a time.
         for (long pauseMillis : new long[] {0, 20, 100, 400}) {
