@@ -24,7 +24,8 @@ open module synod.common {
     exports io.synod.client.view to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.cluster to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.cluster.http to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
-    exports io.synod.cluster.key to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
+    exports io.synod.cluster.key to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage,
+            synod.testing;
     exports io.synod.cluster.property to synod.client, synod.embedded, synod.node,
             synod.spring.boot.starter, synod.storage;
     exports io.synod.connection to synod.client, synod.embedded, synod.node;

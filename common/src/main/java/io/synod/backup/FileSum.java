@@ -1,5 +1,6 @@
 package io.synod.backup;
 
+import io.synod.protocol.Digest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -28,12 +28,12 @@ public record FileSum(long bytes, String sha256) {
     }
 
     public static FileSum of(byte[] content) {
-        return new FileSum(content.length, HexFormat.of().formatHex(digest().digest(content)));
+        return new FileSum(content.length, HexFormat.of().formatHex(Digest.sha256().digest(content)));
     }
 
     /** Copies a stream up to its end, but at most so many bytes, and returns the sum of what was copied. */
     public static FileSum ofCopy(InputStream in, long bytesMax, OutputStream out) throws IOException {
-        MessageDigest digest = digest();
+        MessageDigest digest = Digest.sha256();
         byte[] buffer = new byte[BUFFER_BYTES];
         long bytes = 0;
         int read = 1;
@@ -50,14 +50,6 @@ public record FileSum(long bytes, String sha256) {
     public static FileSum ofCopy(InputStream in, Path target) throws IOException {
         try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
             return ofCopy(in, Long.MAX_VALUE, out);
-        }
-    }
-
-    private static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

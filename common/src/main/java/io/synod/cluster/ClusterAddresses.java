@@ -16,6 +16,7 @@ import io.synod.cluster.property.Property;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Digest;
 import io.synod.protocol.Ids;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -23,8 +24,6 @@ import io.synod.protocol.Quorums;
 import io.synod.udp.address.PeerAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -241,10 +240,6 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
         ByteBuffer hashed = ByteBuffer.allocate(Integer.BYTES + text.length)
                 .putInt(layout.replicas() ? 1 : 0)
                 .put(text);
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(hashed.array())).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return ByteBuffer.wrap(Digest.sha256().digest(hashed.array())).getLong();
     }
 }

@@ -17,11 +17,16 @@ public record Digest(long high, long low) {
 
     /** Returns the digest of some bytes. */
     public static Digest of(Bytes bytes) {
+        MessageDigest sha = sha256();
+        sha.update(bytes.buffer());
+        ByteBuffer hash = ByteBuffer.wrap(sha.digest());
+        return new Digest(hash.getLong(), hash.getLong());
+    }
+
+    /** Returns a new instance of the whole hash function. */
+    public static MessageDigest sha256() {
         try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(bytes.buffer());
-            ByteBuffer hash = ByteBuffer.wrap(sha.digest());
-            return new Digest(hash.getLong(), hash.getLong());
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -238,10 +238,8 @@ public final class StartUp {
         return (System.nanoTime() - beganNanos) / 1e9;
     }
 
-    private static String join(Iterable<ServiceName> services) {
-        List<String> names = new ArrayList<>();
-        services.forEach(service -> names.add(service.toString()));
-        return String.join(" ", names);
+    private static String join(List<ServiceName> services) {
+        return String.join(" ", services.stream().map(ServiceName::toString).toList());
     }
 
     private void requireAlive(ServiceName service) {

@@ -41,16 +41,7 @@ public final class LocalServices {
     /** Gets a path of a service; null if nobody answers there in time. */
     public JsonCalls.@Nullable Answer get(int port, String path) {
         try {
-            return rest(port).get(path, wait);
-        } catch (IOException _) {
-            return null;
-        }
-    }
-
-    /** Posts JSON to a path of a service; returns null if nobody answers there in time. */
-    public JsonCalls.@Nullable Answer post(int port, String path, String json) {
-        try {
-            return rest(port).post(path, json, wait);
+            return new JsonCalls("the service", here(port), calls).get(path, wait);
         } catch (IOException _) {
             return null;
         }
@@ -58,10 +49,6 @@ public final class LocalServices {
 
     public static PeerAddress here(int port) {
         return new PeerAddress(ClusterPlan.HOST, port);
-    }
-
-    private JsonCalls rest(int port) {
-        return new JsonCalls("the service", here(port), calls);
     }
 
     /**
@@ -114,12 +101,6 @@ public final class LocalServices {
         } catch (IOException _) {
             return true;
         }
-    }
-
-    /** Returns whether the service at a port says that it is ready. */
-    boolean isReady(int port) {
-        JsonCalls.Answer answer = get(port, READINESS);
-        return answer != null && answer.isOk();
     }
 
     /** Returns whether the service at a port is ready, or reports that it was removed and will not become ready. */

@@ -1,9 +1,8 @@
 package io.synod.cluster.key;
 
 import io.synod.cluster.property.ConfigurationException;
+import io.synod.protocol.Digest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -113,11 +112,7 @@ public record HttpToken(String name, HttpRole role, byte[] hash, Grant grant) {
 
     /** Returns the SHA-256 of a token's characters. */
     public static byte[] hashOf(String token) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Digest.sha256().digest(token.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the entry as it is written in a configuration, with the hash in hexadecimal. */

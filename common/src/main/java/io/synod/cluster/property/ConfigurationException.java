@@ -11,8 +11,6 @@ public final class ConfigurationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final String property;
-
     /**
      * Creates the exception for a wrong or missing value.
      *
@@ -21,17 +19,16 @@ public final class ConfigurationException extends RuntimeException {
      * @param wanted what the value must be, or what to do
      */
     public ConfigurationException(String property, @Nullable Object value, String wanted) {
-        this(property, property + (value == null ? " is not set" : " is '" + value + "'") + "; " + wanted);
+        this(property + (value == null ? " is not set" : " is '" + value + "'") + "; " + wanted);
     }
 
-    private ConfigurationException(String property, String message) {
+    private ConfigurationException(String message) {
         super(message);
-        this.property = property;
     }
 
     /** Returns the exception for a property that does not exist. */
     public static ConfigurationException unknown(String property, String where, String wanted) {
-        return new ConfigurationException(property, property + " (" + where + ") is not known; " + wanted);
+        return new ConfigurationException(property + " (" + where + ") is not known; " + wanted);
     }
 
     /**
@@ -39,16 +36,11 @@ public final class ConfigurationException extends RuntimeException {
      * text, because the text may be a secret.
      */
     public static ConfigurationException unreadable(String where, String why) {
-        return new ConfigurationException(where, where + ": " + why);
+        return new ConfigurationException(where + ": " + why);
     }
 
     /** Returns a copy whose message begins with the file in which the problem was found. */
     public ConfigurationException in(Path file) {
-        return new ConfigurationException(property, file + ": " + getMessage());
-    }
-
-    /** The name of the property. */
-    public String property() {
-        return property;
+        return new ConfigurationException(file + ": " + getMessage());
     }
 }

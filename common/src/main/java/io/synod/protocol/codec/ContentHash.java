@@ -1,9 +1,9 @@
 package io.synod.protocol.codec;
 
+import io.synod.protocol.Digest;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Computes the hash that identifies a large message: the first 64 bits of the SHA-256 of the encoded message. Not
@@ -11,16 +11,8 @@ import java.security.NoSuchAlgorithmException;
  */
 final class ContentHash {
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = Digest.sha256();
     private final byte[] result = new byte[32];
-
-    ContentHash() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
 
     long of(byte[] array, int length) {
         digest.update(array, 0, length);

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
+import io.synod.cluster.key.HttpToken;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
@@ -15,9 +16,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +132,8 @@ public final class SynodCluster implements AutoCloseable {
                     .toString(Character.MAX_RADIX);
             SynodCluster cluster = new SynodCluster(
                     new ContainerPlan(acceptors, proposers, learners, clients,
-                            KeyRing.of(SealKey.draw(1, new SecureRandom())), sha256(token), environment),
+                            KeyRing.of(SealKey.draw(1, new SecureRandom())),
+                            HexFormat.of().formatHex(HttpToken.hashOf(token)), environment),
                     token, imagePrefix, imageTag);
             try {
                 cluster.startAll();
@@ -209,15 +208,6 @@ public final class SynodCluster implements AutoCloseable {
     public String url() {
         return nodes("learner").stream().map(learner -> mapped(learner).getAuthority())
                 .collect(Collectors.joining(",", "synod://" + token + "@", ""));
-    }
-
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 
     /** Returns the names of all nodes. */

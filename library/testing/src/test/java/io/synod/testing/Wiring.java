@@ -59,7 +59,7 @@ final class Wiring {
     }
 
     private static Object replicaOf(Synod synod) {
-        LearnerCalls learner = ((Attachment) field(synod, "attachment")).learners().get(0);
+        LearnerCalls learner = ((Attachment) field(synod, "attachment")).learners().all().getFirst();
         return ((Supplier<?>) field(learner, "replicas")).get();
     }
 

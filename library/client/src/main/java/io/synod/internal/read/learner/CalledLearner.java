@@ -185,8 +185,7 @@ public abstract class CalledLearner implements LearnerCalls {
     public void storeSnapshot(String name, LogId log, long instance, Body state)
             throws IOException, InterruptedException {
         // The log is named in a header, because members of 0.3.0 refuse a parameter that they do not know.
-        Endpoint.Reply answer = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()),
-                state,
+        Endpoint.Reply answer = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()), state,
                 ANSWER_MAX.plusSeconds(state.bytes() / UPLOADED_BYTES_A_SECOND_MIN));
         int status = answer.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {

@@ -222,12 +222,6 @@ public final class Learners {
         }
     }
 
-    /** Returns a learner by any number, which counts round. */
-    public LearnerCalls get(long number) {
-        List<LearnerCalls> all = all();
-        return all.get(Math.floorMod(number, all.size()));
-    }
-
     /** Returns what asks those learners about appends that can be reached, as far as that is known without asking. */
     public List<StreamCalls> streamCalls() {
         List<StreamCalls> reached = new ArrayList<>();
