@@ -100,7 +100,7 @@ class LogPrinterTests {
         learner.sends(FIRST).answers(200, EMPTY_PAGE).sends(SECOND, END).answers(200, EMPTY_PAGE);
         assertThat(tail("1", false, ALL, ValueFormat.TEXT)).isEqualTo("2:0\tone\n2:1\t\u00ff\n4:0\ttab\there\n");
         assertThat(learner.requests()).containsExactly(
-                "/ws/values?progress=true&from=1",
+                "/ws/values?progress=true&from=1%3A0",
                 "/api/values?limit=1&from=2%3A2" + OF_LOG,
                 "/ws/values?progress=true&from=2%3A2" + OF_LOG,
                 "/api/values?limit=1&from=6%3A0" + OF_LOG);
