@@ -6,6 +6,7 @@ import io.synod.role.Effects.Outgoing;
 import io.synod.role.Output;
 import io.synod.role.Write;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.storage.Storage;
 import java.util.ArrayDeque;
@@ -119,7 +120,7 @@ final class EffectRunner {
     void committed(long number) {
         requireInFlight(number);
         durable = number;
-        counters.countCommit();
+        counters.add(Count.COMMITS, 1);
         commits.onCommitted();
         release();
         handOver();
@@ -129,7 +130,7 @@ final class EffectRunner {
     void commitFailed(long number, Throwable cause) {
         requireInFlight(number);
         storageFailure = cause;
-        counters.countWaitingDropped(waitingMessages());
+        counters.add(Count.WAITING_DROPPED, waitingMessages());
         behindInFlight.clear();
         behindNext.clear();
         waitingBytes = 0;
@@ -182,7 +183,7 @@ final class EffectRunner {
 
     private void queue(List<Outgoing> afterCommit) {
         if (storageFailure != null) {
-            counters.countWaitingDropped(afterCommit.size());
+            counters.add(Count.WAITING_DROPPED, afterCommit.size());
             return;
         }
         if (nextGroup.isEmpty() && !isCommitInFlight()) {
@@ -209,7 +210,7 @@ final class EffectRunner {
             dropped++;
         }
         if (dropped > 0) {
-            counters.countWaitingDropped(dropped);
+            counters.add(Count.WAITING_DROPPED, dropped);
         }
     }
 

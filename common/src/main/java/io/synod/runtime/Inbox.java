@@ -32,6 +32,7 @@ import io.synod.runtime.peer.PeerGuard;
 import io.synod.runtime.peer.PeerLinks;
 import io.synod.runtime.peer.Seals;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeRules;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.transport.InProcessTransport;
@@ -101,7 +102,7 @@ final class Inbox {
 
     /** Checks and handles a datagram, and returns whether its messages were acted on. */
     boolean receive(ByteBuffer datagram, SocketAddress source, long nowNanos) {
-        counters.countReceived();
+        counters.add(Count.DATAGRAMS_RECEIVED, 1);
         RejectReason rejected = judge(datagram, source, nowNanos);
         Peer from = guard.peer();
         if (rejected != null || from == null) {
@@ -121,7 +122,7 @@ final class Inbox {
         int keyId = InProcessTransport.isInProcess(source) ? seals.sendingKeyId() : reader.keyId();
         from.received(keyId, nowNanos);
         if (keyId != seals.sendingKeyId()) {
-            counters.countUnderOtherKey();
+            counters.add(Count.OTHER_KEY, 1);
         }
         from.highestLevel = Math.max(from.highestLevel, reader.level());
         boolean isOfLog = isOfOwnLog(from, log, messages, nowNanos);
@@ -290,7 +291,7 @@ final class Inbox {
     void expire(long nowNanos) {
         reassembler.expire(nowNanos);
         long dropped = reassembler.dropped();
-        counters.countReassembliesDropped((int) (dropped - reassembliesDropped));
+        counters.add(Count.REASSEMBLIES_DROPPED, (int) (dropped - reassembliesDropped));
         reassembliesDropped = dropped;
     }
 
@@ -460,7 +461,7 @@ final class Inbox {
         } else if (message instanceof LogEnded ended) {
             node.toldEnded(ended.log());
         } else if (node.deliver(from.sender(), message, nowNanos)) {
-            counters.countMessageReceived();
+            counters.add(Count.MESSAGES_RECEIVED, 1);
         } else {
             counters.countRejected(RejectReason.NO_RECEIVER);
         }

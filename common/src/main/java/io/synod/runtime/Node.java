@@ -19,6 +19,7 @@ import io.synod.runtime.peer.PeerGuard;
 import io.synod.runtime.peer.PeerLinks;
 import io.synod.runtime.peer.Seals;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeRules;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.storage.Storage;
@@ -601,7 +602,7 @@ public final class Node {
             if (local.size() < settings.bounds().localMessagesMax()) {
                 local.addLast(message);
             } else {
-                counters.countLocalDropped();
+                counters.add(Count.LOCAL_DROPPED, 1);
             }
         }
     }

@@ -24,6 +24,7 @@ import io.synod.protocol.message.Preempted;
 import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.Submit;
 import io.synod.role.Sender;
+import io.synod.runtime.setup.NodeCounters.Count;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -97,12 +98,12 @@ class AdmissionTests {
         List<Message> received = List.copyOf(acceptor.role().messages());
         assertThat(received).hasSize(499);
         List<TestCluster.Datagram> recorded = cluster.recordedFor(ACCEPTOR);
-        long sent = acceptor.node.counters().datagramsSent();
+        long sent = acceptor.node.counters().get(Count.DATAGRAMS_SENT);
         recorded.forEach(cluster::deliver);
         cluster.settle();
         assertThat(acceptor.role().messages()).isEqualTo(received);
         assertThat(rejected(RejectReason.REPLAYED)).isEqualTo(recorded.size());
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(sent);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(sent);
     }
 
     @Test
@@ -200,10 +201,10 @@ class AdmissionTests {
     void aResponseToAChallengeIsRepeatedInTheNextDatagramsInCaseItWasLost() {
         TestCluster.Host proposer = cluster.start(NodeType.PROPOSER, 1, 200);
         heartbeat(proposer, 1);
-        cluster.lost = datagram -> datagram.to().equals(ACCEPTOR) && acceptor.node.counters().datagramsReceived() > 0;
+        cluster.lost = datagram -> datagram.to().equals(ACCEPTOR) && acceptor.node.counters().get(Count.DATAGRAMS_RECEIVED) > 0;
         cluster.settle();
         assertThat(receivedWatermarks()).isEmpty();
-        assertThat(acceptor.node.counters().datagramsSent()).as("challenges").isPositive();
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).as("challenges").isPositive();
 
         // No other challenge reaches it.
         cluster.lost = datagram -> datagram.to().equals(proposer.name);
@@ -243,7 +244,7 @@ class AdmissionTests {
         assertThat(rejected(RejectReason.CLUSTER)).isEqualTo(1);
         assertThat(rejectedTotal()).isEqualTo(7);
         cluster.settle();
-        assertThat(acceptor.node.counters().datagramsSent()).isZero();
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isZero();
     }
 
     @Test
@@ -268,9 +269,9 @@ class AdmissionTests {
             acceptor.node.receive(ByteBuffer.wrap(bytes, 0, random.nextInt(bytes.length)), SOMEWHERE, cluster.now);
         }
         cluster.settle();
-        assertThat(acceptor.node.counters().datagramsReceived()).isEqualTo(100_000);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_RECEIVED)).isEqualTo(100_000);
         assertThat(rejectedTotal()).isEqualTo(100_000);
-        assertThat(acceptor.node.counters().datagramsSent()).isZero();
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isZero();
         assertThat(acceptor.node.isFailed()).isFalse();
     }
 
@@ -336,12 +337,12 @@ class AdmissionTests {
         for (int i = 1; i <= 100_000; i++) {
             forge(new SenderHeader(TestCluster.CLUSTER, NodeType.CLIENT, 0, i), new Challenge(0));
         }
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(256);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(256);
         cluster.now += 10_000_000;
         for (int i = 1; i <= 100_000; i++) {
             forge(new SenderHeader(TestCluster.CLUSTER, NodeType.CLIENT, 0, i), new Challenge(0));
         }
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(256 + 20);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(256 + 20);
     }
 
     @Test
@@ -352,7 +353,7 @@ class AdmissionTests {
             cluster.now += 100_000;
         }
         // 1,000 datagrams in 100 ms, a challenge each 5 ms.
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(20);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(20);
     }
 
     @Test
@@ -363,7 +364,7 @@ class AdmissionTests {
             cluster.now += 10_000;
         }
         // 64 at once, and one each 0.5 ms of 100.
-        assertThat(acceptor.node.counters().datagramsSent()).isBetween(64L + 199, 64L + 200);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isBetween(64L + 199, 64L + 200);
     }
 
     /** F15: replaying datagrams of a former incarnation does not keep the present one from being challenged. */
@@ -395,15 +396,15 @@ class AdmissionTests {
     void aClientThatIsNotAdmittedIsAnsweredSeldomAndByNoMoreThanItSent() {
         SenderHeader client = new SenderHeader(TestCluster.CLUSTER, NodeType.CLIENT, 0, 900);
         forge(client, new DeregisterLearner());
-        assertThat(acceptor.node.counters().datagramsSent()).as("shorter than a challenge").isZero();
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).as("shorter than a challenge").isZero();
         for (int i = 0; i < 1_000; i++) {
             forge(client, new Challenge(0));
             cluster.now += 100_000;
         }
         // 1,000 datagrams in 100 ms, a challenge each 50 ms.
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(2);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(2);
         forge(new SenderHeader(TestCluster.CLUSTER, NodeType.CLIENT, 0, 901), new Challenge(0));
-        assertThat(acceptor.node.counters().datagramsSent()).as("another client is challenged").isEqualTo(3);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).as("another client is challenged").isEqualTo(3);
     }
 
     @Test

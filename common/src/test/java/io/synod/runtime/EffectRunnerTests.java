@@ -14,6 +14,7 @@ import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
 import io.synod.role.Write;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ class EffectRunnerTests {
         assertThat(events).containsExactly("commit 1 [1]", "now 3", "output 3");
         assertThat(runner().storageFailure()).hasMessage("EIO");
         assertThat(runner().waitingMessages()).isZero();
-        assertThat(counters.waitingDropped()).isEqualTo(4);
+        assertThat(counters.get(Count.WAITING_DROPPED)).isEqualTo(4);
         assertThatThrownBy(() -> runner().committed(1)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> runner().committed(2)).isInstanceOf(IllegalStateException.class);
     }
@@ -129,7 +130,7 @@ class EffectRunnerTests {
         round(write(1), after(1), after(2));
         round(write(2), after(3), after(4), after(5));
         assertThat(runner().waitingMessages()).isEqualTo(3);
-        assertThat(counters.waitingDropped()).isEqualTo(2);
+        assertThat(counters.get(Count.WAITING_DROPPED)).isEqualTo(2);
         runner().committed(1);
         runner().committed(2);
         assertThat(events).containsExactly("commit 1 [1]", "commit 2 [2]", "after 3", "after 4", "after 5");

@@ -11,6 +11,7 @@ import io.synod.protocol.codec.RejectReason;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.storage.MemoryStorage;
 import io.synod.runtime.transport.DatagramHandler;
@@ -101,7 +102,7 @@ class InProcessSealsTests {
 
         assertThat(receiver.messages()).contains(VOTE);
         assertThat(learner.keyIdOf(ACCEPTOR)).isEqualTo(KEY_ID);
-        assertThat(learner.counters().underOtherKey()).isZero();
+        assertThat(learner.counters().get(Count.OTHER_KEY)).isZero();
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.synod.protocol.message.Prepare;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.Effects;
 import io.synod.role.Sender;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import java.io.IOException;
 import java.util.List;
@@ -55,7 +56,7 @@ class NodeTests {
                 new RecordingRole.Received(sender, prepare),
                 new RecordingRole.Received(sender, large),
                 new RecordingRole.Received(sender, heartbeat));
-        assertThat(acceptor.node.counters().messagesReceived()).isEqualTo(3);
+        assertThat(acceptor.node.counters().get(Count.MESSAGES_RECEIVED)).isEqualTo(3);
         assertThat(acceptor.node.isFailed()).isFalse();
     }
 
@@ -64,13 +65,13 @@ class NodeTests {
         TestCluster.Host acceptor = cluster.start(NodeType.ACCEPTOR, 0, 100);
         TestCluster.Host proposer = cluster.start(NodeType.PROPOSER, 1, 200);
         cluster.meet(acceptor, proposer);
-        long datagrams = proposer.node.counters().datagramsSent();
+        long datagrams = proposer.node.counters().get(Count.DATAGRAMS_SENT);
         for (int i = 1; i <= 20; i++) {
             proposer.role().sendNextRound(ACCEPTOR, new Heartbeat(LogId.UNKNOWN, BALLOT, i));
         }
         cluster.settle();
         assertThat(acceptor.role().received).hasSize(20);
-        assertThat(proposer.node.counters().datagramsSent() - datagrams).as("one, and the two that test its size")
+        assertThat(proposer.node.counters().get(Count.DATAGRAMS_SENT) - datagrams).as("one, and the two that test its size")
                 .isEqualTo(3);
     }
 
@@ -105,7 +106,7 @@ class NodeTests {
         TestCluster.Host receiver = cluster.start(NodeType.REPLICA, 1, 200);
         cluster.meet(sender, receiver);
         Accepted accepted = new Accepted(BALLOT, 1, 0, null);
-        long sent = sender.node.counters().messagesSent();
+        long sent = sender.node.counters().get(Count.MESSAGES_SENT);
         sender.role().sendNextRound(REPLICAS.proposer(1), accepted);
         sender.role().onNextRound.add(effects -> effects.send(REPLICAS.learnerNodes(), accepted));
         cluster.settle();
@@ -115,7 +116,7 @@ class NodeTests {
             assertThat(host.role(RoleType.ACCEPTOR).messages()).isEmpty();
         }
         // To replicas 1 and 2; to itself it does not touch the network.
-        assertThat(sender.node.counters().messagesSent() - sent).isEqualTo(2);
+        assertThat(sender.node.counters().get(Count.MESSAGES_SENT) - sent).isEqualTo(2);
         assertThat(sender.role(RoleType.LEARNER).received.getFirst().from()).isEqualTo(new Sender(sender.name, 100));
     }
 
@@ -193,7 +194,7 @@ class NodeTests {
         }
         replica.node.endRound(cluster.now);
         assertThat(replica.role(RoleType.ACCEPTOR).messages()).hasSize(10);
-        assertThat(replica.node.counters().localDropped()).isEqualTo(15);
+        assertThat(replica.node.counters().get(Count.LOCAL_DROPPED)).isEqualTo(15);
     }
 
     /** F25. */
@@ -281,7 +282,7 @@ class NodeTests {
             acceptor.node.endRound(cluster.now);
         }
         assertThat(acceptor.role().backlogs).containsExactly(true);
-        assertThat(acceptor.node.counters().waitingDropped()).isZero();
+        assertThat(acceptor.node.counters().get(Count.WAITING_DROPPED)).isZero();
         acceptor.node.committed(1, cluster.now);
         acceptor.node.endRound(cluster.now);
         assertThat(acceptor.role().backlogs).containsExactly(true, false);
@@ -340,7 +341,7 @@ class NodeTests {
         TestCluster.Host acceptor = cluster.start(NodeType.ACCEPTOR, 0, 100);
         acceptor.role().sendNextRound(NodeId.client(5), new Trimmed(1));
         cluster.settle();
-        assertThat(acceptor.node.counters().unknownDestination()).isEqualTo(1);
+        assertThat(acceptor.node.counters().get(Count.UNKNOWN_DESTINATION)).isEqualTo(1);
         assertThat(acceptor.node.isFailed()).isFalse();
     }
 

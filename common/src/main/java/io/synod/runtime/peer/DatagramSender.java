@@ -7,6 +7,7 @@ import io.synod.protocol.codec.SenderHeader;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.seal.DatagramCipher;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.transport.DatagramSink;
 import java.net.SocketAddress;
@@ -66,7 +67,7 @@ final class DatagramSender {
     /** Sends the writer's datagram, and begins the next one. */
     void send(NodeId to, byte[] receiver, @Nullable SocketAddress address, DatagramWriter writer) {
         sequence++;
-        counters.countSent();
+        counters.add(Count.DATAGRAMS_SENT, 1);
         Consumer<ByteBuffer> inProcess = network.routeInProcess(to, address);
         if (inProcess != null) {
             inProcess.accept(writer.finish(sequence));

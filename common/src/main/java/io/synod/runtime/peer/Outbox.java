@@ -22,6 +22,7 @@ import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
 import io.synod.role.Effects.Outgoing;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.transport.DatagramSink;
 import java.net.SocketAddress;
@@ -138,7 +139,7 @@ public final class Outbox {
     public void post(Outgoing outgoing) {
         Peer peer = peers.find(outgoing.to());
         if (peer == null) {
-            counters.countUnknownDestination();
+            counters.add(Count.UNKNOWN_DESTINATION, 1);
         } else if (outgoing.mayWait() && peer.open == null && outgoing.message() instanceof Accepted vote) {
             peer.votes.add(vote, links.areUsed() && links.of(peer).isShort(),
                     memberships.newest().quorums().phase2(), nowNanos);
@@ -178,7 +179,7 @@ public final class Outbox {
         DatagramWriter writer = writerFor(peer);
         peer.last = message;
         hasNews = true;
-        counters.countMessageSent();
+        counters.add(Count.MESSAGES_SENT, 1);
         if (links.areUsed() && links.of(peer).offer(message, nowNanos)) {
             links.activate(peer);
             return;

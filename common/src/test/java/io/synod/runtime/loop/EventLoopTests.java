@@ -13,6 +13,7 @@ import io.synod.role.Role;
 import io.synod.role.Sender;
 import io.synod.role.Write;
 import io.synod.runtime.Node;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.storage.MemoryStorage;
 import io.synod.runtime.storage.Storage;
@@ -279,7 +280,7 @@ class EventLoopTests {
         assertThat(store.commits.poll(10, TimeUnit.SECONDS)).isEqualTo("2 by test-loop after " + (before + 2));
         int after = loop.call((_, _) -> network.flushes.get(), TIMEOUT_NANOS);
         assertThat(after).isEqualTo(before + 3);
-        assertThat(node.counters().commits()).isEqualTo(2);
+        assertThat(node.counters().get(Count.COMMITS)).isEqualTo(2);
     }
 
     /** F07: who says nothing while its disk is slow would count as gone. */
@@ -295,9 +296,9 @@ class EventLoopTests {
             assertThat(store.commits.poll(10, TimeUnit.SECONDS)).startsWith(commit + " by " + driver + " after");
             String drives = loop.call((_, _) -> Thread.currentThread().getName(), TIMEOUT_NANOS);
             assertThat(drives).isEqualTo(other);
-            assertThat(node.counters().commits()).isEqualTo(commit - 1);
+            assertThat(node.counters().get(Count.COMMITS)).isEqualTo(commit - 1);
             store.disk.release();
-            while (node.counters().commits() < commit) {
+            while (node.counters().get(Count.COMMITS) < commit) {
                 loop.call((_, _) -> 1, TIMEOUT_NANOS);
             }
         }
@@ -320,7 +321,7 @@ class EventLoopTests {
         // All three may run in one round, before its end hands the writes over; the next call runs in another.
         loop.call((_, _) -> 1, TIMEOUT_NANOS);
         loop.call((_, _) -> 1, TIMEOUT_NANOS);
-        assertThat(node.counters().commits()).isPositive();
+        assertThat(node.counters().get(Count.COMMITS)).isPositive();
         assertThat(loop.state()).isEqualTo(EventLoop.State.RUNNING);
     }
 

@@ -33,6 +33,7 @@ import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import io.synod.protocol.seal.SenderKeys;
 import io.synod.runtime.TestCluster;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -91,7 +92,7 @@ class SealedNodesTests {
 
     @Test
     void aSenderWithoutTheKeyIsNeitherAdmittedNorAnswered() {
-        long sent = acceptor.node.counters().datagramsSent();
+        long sent = acceptor.node.counters().get(Count.DATAGRAMS_SENT);
         heartbeatAsProposer(start(NodeType.PROPOSER, 0, 300, null));
         assertThat(rejected(RejectReason.UNSEALED)).isPositive();
         heartbeatAsProposer(start(NodeType.PROPOSER, 0, 301, KeyRing.of(two)));
@@ -99,7 +100,7 @@ class SealedNodesTests {
         heartbeatAsProposer(start(NodeType.PROPOSER, 0, 302, KeyRing.of(SealKey.draw(1, new SecureRandom()))));
         assertThat(rejected(RejectReason.SEAL)).isPositive();
         assertThat(acceptor.role().received).isEmpty();
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(sent);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(sent);
     }
 
     @Test
@@ -108,7 +109,7 @@ class SealedNodesTests {
         proposer.role().sendNextRound(plain.name, new Heartbeat(LogId.UNKNOWN, ballot(200), 1));
         cluster.settle();
         assertThat(plain.node.counters().rejected(RejectReason.SEALED)).isEqualTo(1);
-        assertThat(plain.node.counters().datagramsSent()).isZero();
+        assertThat(plain.node.counters().get(Count.DATAGRAMS_SENT)).isZero();
     }
 
     private void heartbeatAsProposer(TestCluster.Host host) {
@@ -124,7 +125,7 @@ class SealedNodesTests {
         heartbeat(proposer, 7);
         proposer.node.endRound(cluster.now);
         byte[] genuine = cluster.inFlight.getLast().bytes();
-        long sent = acceptor.node.counters().datagramsSent();
+        long sent = acceptor.node.counters().get(Count.DATAGRAMS_SENT);
         for (int bit = 0; bit < 8 * genuine.length; bit++) {
             byte[] flipped = genuine.clone();
             flipped[bit / 8] ^= (byte) (1 << bit % 8);
@@ -138,7 +139,7 @@ class SealedNodesTests {
         receive(genuine);
         acceptor.node.endRound(cluster.now);
         assertThat(receivedWatermarks()).containsExactly(7L);
-        assertThat(acceptor.node.counters().datagramsSent()).isEqualTo(sent);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(sent);
     }
 
     /** F15, also at a node that it was not sent to. */
@@ -156,7 +157,7 @@ class SealedNodesTests {
         }
         List<Message> received = List.copyOf(acceptor.role().messages());
         assertThat(received).hasSize(200);
-        long sent = acceptor.node.counters().datagramsSent() + other.node.counters().datagramsSent();
+        long sent = acceptor.node.counters().get(Count.DATAGRAMS_SENT) + other.node.counters().get(Count.DATAGRAMS_SENT);
         List<TestCluster.Datagram> recorded = cluster.recordedFor(ACCEPTOR);
         for (TestCluster.Datagram datagram : recorded) {
             receive(datagram.bytes());
@@ -168,7 +169,7 @@ class SealedNodesTests {
         assertThat(other.role().received).isEmpty();
         // The other one does not know the client, so only the tag decides whether its datagrams open, and they do not.
         assertThat(other.node.counters().rejected(RejectReason.SEAL)).isEqualTo(recorded.size());
-        assertThat(acceptor.node.counters().datagramsSent() + other.node.counters().datagramsSent()).isEqualTo(sent);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT) + other.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(sent);
     }
 
     @Test
@@ -226,7 +227,7 @@ class SealedNodesTests {
             assertThat(acceptor.node.keyIdOf(proposer.name)).isEqualTo(step.sending().id());
         }
         assertThat(receivedWatermarks()).hasSize((int) watermark);
-        assertThat(acceptor.node.counters().underOtherKey()).as("while only the proposer sealed with the new one")
+        assertThat(acceptor.node.counters().get(Count.OTHER_KEY)).as("while only the proposer sealed with the new one")
                 .isEqualTo(1);
         // One that was away meanwhile is not admitted until it has the key too.
         TestCluster.Host late = start(NodeType.PROPOSER, 0, 300, KeyRing.of(one));

@@ -1,9 +1,8 @@
 package io.synod.service.learner;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.synod.boot.observability.Meters;
 import io.synod.node.learner.LearnerRepairs;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.Scrubber;
@@ -12,47 +11,37 @@ import io.synod.retention.Census;
 import java.util.function.ToDoubleFunction;
 
 /** The meters of a learner's holes, scrub and healing, and of the cluster's copies as this learner counts them. */
-final class HistoryMetrics implements MeterBinder {
-
-    private final LearnerRepairs repairs;
-    private final StoreProbe store;
-
-    HistoryMetrics(LearnerRepairs repairs, StoreProbe store) {
-        this.repairs = repairs;
-        this.store = store;
-    }
+record HistoryMetrics(LearnerRepairs repairs, StoreProbe store) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Gauge.builder("paxos.learner.store.damaged", () -> store.damage() == null ? 0 : 1).register(registry);
+        Meters meters = new Meters(registry);
+        meters.gauge("paxos.learner.store.damaged", () -> store.damage() == null ? 0 : 1);
         Scrubber scrubber = repairs.scrubber();
         MissingInstances instances = repairs.instances();
         if (scrubber == null || instances == null) {
             return;
         }
-        ofCensus(registry, "paxos.learner.history.copies", census -> {
+        ofCensus(meters, "paxos.learner.history.copies", census -> {
             Census.Copies least = census.leastProtected();
             return least == null ? Double.NaN : least.copies();
         });
-        ofCensus(registry, "paxos.learner.history.missing.copies", census -> {
+        ofCensus(meters, "paxos.learner.history.missing.copies", census -> {
             Census.Copies few = census.shortfall();
             return few == null ? 0 : few.wanted() - few.copies();
         });
-        ofCensus(registry, "paxos.learner.history.lost.instances",
+        ofCensus(meters, "paxos.learner.history.lost.instances",
                 census -> census.lost().minus(census.givenUp()).count());
-        ofCensus(registry, "paxos.learner.hole.instances",
+        ofCensus(meters, "paxos.learner.hole.instances",
                 census -> repairs.holdings().own().holes().minus(census.givenUp()).count());
-        FunctionCounter.builder("paxos.learner.healed.instances", instances, MissingInstances::healedInstances)
-                .register(registry);
-        FunctionCounter.builder("paxos.learner.healing.fetched", instances, MissingInstances::fetchedBytes)
-                .baseUnit("bytes").register(registry);
-        FunctionCounter.builder("paxos.learner.scrub.read", scrubber, Scrubber::readBytes).baseUnit("bytes")
-                .register(registry);
-        Gauge.builder("paxos.learner.scrub.end.time", () -> scrubber.progress().endedMillis() / 1e3)
-                .baseUnit("seconds").register(registry);
+        meters.counter("paxos.learner.healed.instances", instances::healedInstances);
+        meters.inBytes().counter("paxos.learner.healing.fetched", instances::fetchedBytes);
+        meters.inBytes().counter("paxos.learner.scrub.read", scrubber::readBytes);
+        new Meters(registry, "seconds").gauge("paxos.learner.scrub.end.time",
+                () -> scrubber.progress().endedMillis() / 1e3);
     }
 
-    private void ofCensus(MeterRegistry registry, String name, ToDoubleFunction<Census> value) {
-        Gauge.builder(name, () -> value.applyAsDouble(repairs.holdings().census())).register(registry);
+    private void ofCensus(Meters meters, String name, ToDoubleFunction<Census> value) {
+        meters.gauge(name, () -> value.applyAsDouble(repairs.holdings().census()));
     }
 }

@@ -6,7 +6,6 @@ import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.endpoint.BackupEndpoint;
-import io.synod.boot.endpoint.LocalCalls;
 import io.synod.boot.endpoint.RepairEndpoint;
 import io.synod.boot.endpoint.ScrubEndpoint;
 import io.synod.boot.endpoint.TrimEndpoint;
@@ -30,7 +29,8 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /** The WebSocket, the meters and the endpoints of a node's learner. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
-@Import({LearnerWebSocketConfiguration.class, ConnectionConfiguration.class})
+@Import({LearnerWebSocketConfiguration.class, ConnectionConfiguration.class, ScrubEndpoint.class, RepairEndpoint.class,
+        TrimEndpoint.class, BackupEndpoint.class})
 public class LearnerConfiguration {
 
     @Bean
@@ -58,8 +58,7 @@ public class LearnerConfiguration {
     @Bean
     LearnerMetrics learnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscribers,
             PropertyValues properties) {
-        return new LearnerMetrics(node.views(), learner.probe(), learner.log(), subscribers, learner.readIndexes(),
-                learner.commitTimes(), learner.store(), properties.get(LEARNER_FREE_BYTES_MIN), learner.retention());
+        return new LearnerMetrics(node.views(), learner, subscribers, properties.get(LEARNER_FREE_BYTES_MIN));
     }
 
     @Bean
@@ -116,25 +115,5 @@ public class LearnerConfiguration {
                 return running;
             }
         };
-    }
-
-    @Bean
-    ScrubEndpoint scrubEndpoint(LocalCalls calls) {
-        return new ScrubEndpoint(calls);
-    }
-
-    @Bean
-    RepairEndpoint repairEndpoint(LocalCalls calls) {
-        return new RepairEndpoint(calls);
-    }
-
-    @Bean
-    TrimEndpoint trimEndpoint(LocalCalls calls) {
-        return new TrimEndpoint(calls);
-    }
-
-    @Bean
-    BackupEndpoint backupEndpoint(LocalCalls calls) {
-        return new BackupEndpoint(calls);
     }
 }

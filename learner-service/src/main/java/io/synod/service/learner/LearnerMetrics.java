@@ -1,31 +1,26 @@
 package io.synod.service.learner;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.synod.boot.observability.Meters;
+import io.synod.learner.view.LearnerStats;
 import io.synod.learner.view.LearnerView;
 import io.synod.learner.view.LearnerView.State;
-import io.synod.node.learner.call.ReadIndexes;
-import io.synod.node.learner.call.RetentionCalls;
-import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.SubscriptionEnd;
 import io.synod.node.status.NodeViews;
-import io.synod.node.status.RoleProbe;
-import io.synod.storage.CommitTimes;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
 /** The meters of a learner. */
-final class LearnerMetrics implements MeterBinder {
+record LearnerMetrics(NodeViews views, LearnerPart learner, Subscribers subscribers, long freeBytesMin)
+        implements MeterBinder {
 
     private static final Set<State> STOPPED =
             EnumSet.of(State.BELOW_TRIM, State.HASH_DIFFERS, State.TWO_VALUES, State.OTHER_LOG, State.STORE_FAILED);
@@ -34,103 +29,59 @@ final class LearnerMetrics implements MeterBinder {
     private static final Duration[] READ_BUCKETS = LongStream.of(1, 2, 5, 10, 25, 100, 500, 2_500, 10_000)
             .mapToObj(Duration::ofMillis).toArray(Duration[]::new);
 
-    private final NodeViews views;
-    private final RoleProbe<LearnerView> probe;
-    private final DeliveredLog log;
-    private final Subscribers subscribers;
-    private final ReadIndexes reads;
-    private final CommitTimes commitTimes;
-    private final LearnerStore store;
-    private final long freeBytesMin;
-    private final RetentionCalls retention;
-
-    LearnerMetrics(NodeViews views, RoleProbe<LearnerView> probe, DeliveredLog log, Subscribers subscribers,
-            ReadIndexes reads, CommitTimes commitTimes, LearnerStore store, long freeBytesMin,
-            RetentionCalls retention) {
-        this.retention = retention;
-        this.store = store;
-        this.freeBytesMin = freeBytesMin;
-        this.views = views;
-        this.probe = probe;
-        this.log = log;
-        this.subscribers = subscribers;
-        this.reads = reads;
-        this.commitTimes = commitTimes;
-    }
-
     @Override
     public void bindTo(MeterRegistry registry) {
-        counter(registry, "paxos.learner.instances.delivered", view -> view.counters().instancesDelivered());
-        counter(registry, "paxos.learner.values.delivered", view -> view.counters().valuesDelivered());
-        counter(registry, "paxos.learner.duplicates", view -> view.counters().duplicates());
-        counter(registry, "paxos.learner.refused", view -> view.counters().refused());
-        counter(registry, "paxos.learner.repeats", view -> view.counters().repeats());
-        gauge(registry, "paxos.learner.delivered.instance", LearnerView::delivered);
-        gauge(registry, "paxos.learner.held.instance", LearnerView::held);
-        Gauge.builder("paxos.learner.first.instance", log, DeliveredLog::first)
-                .strongReference(true)
-                .register(registry);
-        gauge(registry, "paxos.learner.gap.instances", LearnerView::gapInstances);
-        gauge(registry, "paxos.learner.erasure.missing.members", view -> view.erasure().missing().size());
+        Meters meters = new Meters(registry);
+        meters.counter("paxos.learner.instances.delivered", count(LearnerStats::instancesDelivered));
+        meters.counter("paxos.learner.values.delivered", count(LearnerStats::valuesDelivered));
+        meters.counter("paxos.learner.duplicates", count(LearnerStats::duplicates));
+        meters.counter("paxos.learner.refused", count(LearnerStats::refused));
+        meters.counter("paxos.learner.repeats", count(LearnerStats::repeats));
+        meters.gauge("paxos.learner.delivered.instance", level(LearnerView::delivered));
+        meters.gauge("paxos.learner.held.instance", level(LearnerView::held));
+        meters.gauge("paxos.learner.first.instance", learner.log()::first);
+        meters.gauge("paxos.learner.gap.instances", level(LearnerView::gapInstances));
+        meters.gauge("paxos.learner.erasure.missing.members", level(view -> view.erasure().missing().size()));
         for (State reason : STOPPED) {
-            Gauge.builder("paxos.learner.stopped", this, self -> self.read(view -> view.state() == reason ? 1 : 0))
-                    .tag("reason", reason.name().toLowerCase(Locale.ROOT)).strongReference(true).register(registry);
+            meters.gauge("paxos.learner.stopped", level(view -> view.state() == reason ? 1 : 0), "reason",
+                    reason.name().toLowerCase(Locale.ROOT));
         }
-        gauge(registry, "paxos.learner.sessions", LearnerView::sessions);
-        gauge(registry, "paxos.learner.keys", LearnerView::keys);
-        counter(registry, "paxos.learner.keys.forgotten", view -> view.counters().keysForgotten());
-        Gauge.builder("paxos.learner.retained.bytes", log, DeliveredLog::retainedBytes)
-                .strongReference(true)
-                .register(registry);
-        Timer commits = Timer.builder("paxos.learner.commit").register(registry);
-        commitTimes.listen(nanos -> commits.record(nanos, TimeUnit.NANOSECONDS));
-        if (store.state().directory() != null) {
-            Gauge.builder("paxos.learner.disk.free", store, LearnerStore::freeBytes).baseUnit("bytes")
-                    .strongReference(true).register(registry);
-            Gauge.builder("paxos.learner.disk.free.min", () -> freeBytesMin).baseUnit("bytes").register(registry);
-            Gauge.builder("paxos.learner.log", retention::keptBytes).baseUnit("bytes").register(registry);
-            Gauge.builder("paxos.learner.retention", retention::bytesMax).baseUnit("bytes").register(registry);
+        meters.gauge("paxos.learner.sessions", level(LearnerView::sessions));
+        meters.gauge("paxos.learner.keys", level(LearnerView::keys));
+        meters.counter("paxos.learner.keys.forgotten", count(LearnerStats::keysForgotten));
+        meters.gauge("paxos.learner.retained.bytes", learner.log()::retainedBytes);
+        learner.commitTimes().listen(meters.timer("paxos.learner.commit"));
+        if (learner.store().state().directory() != null) {
+            meters.inBytes().gauge("paxos.learner.disk.free", learner.store()::freeBytes);
+            meters.inBytes().gauge("paxos.learner.disk.free.min", () -> freeBytesMin);
+            meters.inBytes().gauge("paxos.learner.log", learner.retention()::keptBytes);
+            meters.inBytes().gauge("paxos.learner.retention", learner.retention()::bytesMax);
         }
-        bindReads(registry);
-        bindSubscribers(registry);
+        bindReads(meters);
+        bindSubscribers(meters);
     }
 
-    private void bindReads(MeterRegistry registry) {
-        Timer latency = Timer.builder("paxos.learner.read.latency")
-                .serviceLevelObjectives(READ_BUCKETS)
-                .register(registry);
-        reads.setLatencyListener(nanos -> latency.record(nanos, TimeUnit.NANOSECONDS));
-        counter(registry, "paxos.learner.read.questions", view -> view.counters().readQuestions());
-        FunctionCounter.builder("paxos.learner.reads.unanswered", reads, ReadIndexes::unanswered).register(registry);
+    private void bindReads(Meters meters) {
+        learner.readIndexes().setLatencyListener(meters.timer("paxos.learner.read.latency", READ_BUCKETS));
+        meters.counter("paxos.learner.read.questions", count(LearnerStats::readQuestions));
+        meters.counter("paxos.learner.reads.unanswered", learner.readIndexes()::unanswered);
     }
 
-    private void bindSubscribers(MeterRegistry registry) {
-        Gauge.builder("paxos.learner.subscribers", subscribers, Subscribers::count)
-                .strongReference(true)
-                .register(registry);
-        Gauge.builder("paxos.learner.subscriber.lag.instances", subscribers, Subscribers::lagInstances)
-                .strongReference(true)
-                .register(registry);
-        FunctionCounter.builder("paxos.learner.subscriber.values", subscribers, Subscribers::values).register(registry);
-        FunctionCounter.builder("paxos.learner.subscribers.refused", subscribers, Subscribers::refused)
-                .register(registry);
+    private void bindSubscribers(Meters meters) {
+        meters.gauge("paxos.learner.subscribers", subscribers::count);
+        meters.gauge("paxos.learner.subscriber.lag.instances", subscribers::lagInstances);
+        meters.counter("paxos.learner.subscriber.values", subscribers::values);
+        meters.counter("paxos.learner.subscribers.refused", subscribers::refused);
         for (SubscriptionEnd.Kind kind : SubscriptionEnd.Kind.values()) {
-            FunctionCounter.builder("paxos.learner.subscribers.ended", subscribers, all -> all.ended(kind))
-                    .tag("reason", kind.tag())
-                    .register(registry);
+            meters.counter("paxos.learner.subscribers.ended", () -> subscribers.ended(kind), "reason", kind.tag());
         }
     }
 
-    private void counter(MeterRegistry registry, String name, ToDoubleFunction<LearnerView> value) {
-        FunctionCounter.builder(name, this, self -> self.read(value)).register(registry);
+    private DoubleSupplier count(ToDoubleFunction<LearnerStats> read) {
+        return level(view -> read.applyAsDouble(view.counters()));
     }
 
-    private void gauge(MeterRegistry registry, String name, ToDoubleFunction<LearnerView> value) {
-        Gauge.builder(name, this, self -> self.read(value)).strongReference(true).register(registry);
-    }
-
-    private double read(ToDoubleFunction<LearnerView> value) {
-        LearnerView view = views.current(probe, LearnerView.class);
-        return view == null ? 0 : value.applyAsDouble(view);
+    private DoubleSupplier level(ToDoubleFunction<LearnerView> read) {
+        return views.number(learner.probe(), LearnerView.class, read);
     }
 }

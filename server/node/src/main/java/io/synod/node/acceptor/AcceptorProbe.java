@@ -10,13 +10,7 @@ import io.synod.protocol.message.AcceptorBeacon.Status;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the acceptor, and whether it votes. */
-final class AcceptorProbe implements RoleProbe<AcceptorView> {
-
-    private final Acceptor acceptor;
-
-    AcceptorProbe(Acceptor acceptor) {
-        this.acceptor = acceptor;
-    }
+record AcceptorProbe(Acceptor acceptor) implements RoleProbe<AcceptorView> {
 
     @Override
     public RoleType role() {

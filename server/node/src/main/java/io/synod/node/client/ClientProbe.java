@@ -9,15 +9,7 @@ import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 
 /** Shows the client's role. */
-final class ClientProbe implements RoleProbe<ClientView> {
-
-    private final Client client;
-    private final Quorums quorums;
-
-    ClientProbe(Client client, Quorums quorums) {
-        this.client = client;
-        this.quorums = quorums;
-    }
+record ClientProbe(Client client, Quorums quorums) implements RoleProbe<ClientView> {
 
     @Override
     public RoleType role() {

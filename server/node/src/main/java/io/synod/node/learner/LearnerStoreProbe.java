@@ -9,15 +9,7 @@ import io.synod.runtime.storage.StorageState;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the learner's store in health. Holes that no learner has and an operator has given up are left out. */
-final class LearnerStoreProbe implements StoreProbe {
-
-    private final LearnerStore store;
-    private final PeerHoldings holdings;
-
-    LearnerStoreProbe(LearnerStore store, PeerHoldings holdings) {
-        this.holdings = holdings;
-        this.store = store;
-    }
+record LearnerStoreProbe(LearnerStore store, PeerHoldings holdings) implements StoreProbe {
 
     @Override
     public RoleType role() {

@@ -29,6 +29,7 @@ import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import io.synod.runtime.Node;
 import io.synod.runtime.loop.EventLoop;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpTransport;
 import io.synod.udp.address.PeerDirectory;
@@ -127,7 +128,7 @@ public final class NodeReport {
         Throwable failure = loop.failure();
         return new LoopInfo(loop.state().name().toLowerCase(Locale.ROOT), failure == null ? null : failure.toString(),
                 current == null ? null : current.storageFailure(), loop.rounds(), loop.mailboxTasks(),
-                node.counters().commits(), node.counters().waitingMessages(), node.counters().waitingBytes(),
+                node.counters().get(Count.COMMITS), node.counters().get(Count.WAITING_MESSAGES), node.counters().get(Count.WAITING_BYTES),
                 TimeUnit.NANOSECONDS.toMicros(loop.longestPauseNanos()) / 1e3);
     }
 
@@ -152,7 +153,7 @@ public final class NodeReport {
     private KeyInfo keyInfo() {
         KeyRing ring = keys.ring();
         return new KeyInfo(keys.sendingId(), ring == null ? List.of() : ring.keys().stream().map(SealKey::id).toList(),
-                node.counters().underOtherKey(), keys.problem(), ring == null ? List.of() : KeyFile.fingerprints(ring));
+                node.counters().get(Count.OTHER_KEY), keys.problem(), ring == null ? List.of() : KeyFile.fingerprints(ring));
     }
 
     private PeerInfo peerInfo(PeerDirectory.Peer peer) {

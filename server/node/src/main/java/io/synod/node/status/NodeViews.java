@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.DoubleSupplier;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,15 +48,16 @@ public final class NodeViews {
 
     private final EventLoop loop;
     private final Node node;
-    private final List<RoleProbe<?>> probes;
+    private final List<RoleProbe<Object>> probes;
     private volatile @Nullable Views last;
     /** The time at which the loop last failed to answer; {@link #NEVER} if the loop has answered since. */
     private volatile long failedNanos = NEVER;
 
+    @SuppressWarnings("unchecked") // a probe is given only the views that it has returned
     public NodeViews(EventLoop loop, Node node, List<RoleProbe<?>> probes) {
         this.loop = loop;
         this.node = node;
-        this.probes = List.copyOf(probes);
+        this.probes = probes.stream().map(probe -> (RoleProbe<Object>) probe).toList();
     }
 
     /** Returns the newest views; null when the loop never gave any. */
@@ -90,7 +93,7 @@ public final class NodeViews {
 
     private Views take(long nowNanos) {
         Map<RoleType, Object> views = new EnumMap<>(RoleType.class);
-        for (RoleProbe<?> probe : probes) {
+        for (RoleProbe<Object> probe : probes) {
             try {
                 views.put(probe.role(), probe.view(nowNanos));
             } catch (RuntimeException e) {
@@ -110,11 +113,19 @@ public final class NodeViews {
         return type.isInstance(view) ? type.cast(view) : null;
     }
 
+    /** Returns the reader of a number in one role's newest view, which reads 0 before there is any view. */
+    public <V> DoubleSupplier number(RoleProbe<V> probe, Class<V> type, ToDoubleFunction<V> read) {
+        return () -> {
+            V view = current(probe, type);
+            return view == null ? 0 : read.applyAsDouble(view);
+        };
+    }
+
     /** Returns the condition of each role's quorum. */
     public Map<RoleType, Condition> quorums() {
         Map<RoleType, Condition> conditions = new EnumMap<>(RoleType.class);
         Views views = current();
-        for (RoleProbe<?> probe : probes) {
+        for (RoleProbe<Object> probe : probes) {
             conditions.put(probe.role(), quorum(probe, views == null ? null : views.roles().get(probe.role())));
         }
         return conditions;
@@ -122,25 +133,25 @@ public final class NodeViews {
 
     /** Returns why each absent role does not take part though other nodes do; empty while no role is absent. */
     public Map<RoleType, String> absences() {
-        return collect(NodeViews::absence);
+        return collect(RoleProbe::absence);
     }
 
     /** Returns for each role why it is absent, or what it still lacks; empty while the cluster can count on all. */
     public Map<RoleType, String> shortcomings() {
-        Map<RoleType, String> said = collect(NodeViews::pending);
+        Map<RoleType, String> said = collect(RoleProbe::pending);
         said.putAll(absences());
         return said;
     }
 
     /** Returns a description for each role that was removed from the cluster; empty while no role was removed. */
     public Map<RoleType, String> removals() {
-        return collect(NodeViews::removal);
+        return collect(RoleProbe::removal);
     }
 
-    private Map<RoleType, String> collect(BiFunction<RoleProbe<?>, Object, @Nullable String> say) {
+    private Map<RoleType, String> collect(BiFunction<RoleProbe<Object>, Object, @Nullable String> say) {
         Map<RoleType, String> said = new EnumMap<>(RoleType.class);
         Views views = current();
-        for (RoleProbe<?> probe : probes) {
+        for (RoleProbe<Object> probe : probes) {
             Object view = views == null ? null : views.roles().get(probe.role());
             String words = view == null || view instanceof String ? null : say.apply(probe, view);
             if (words != null) {
@@ -150,27 +161,11 @@ public final class NodeViews {
         return said;
     }
 
-    @SuppressWarnings("unchecked")
-    private static <V> @Nullable String absence(RoleProbe<V> probe, Object view) {
-        return probe.absence((V) view);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <V> @Nullable String pending(RoleProbe<V> probe, Object view) {
-        return probe.pending((V) view);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <V> @Nullable String removal(RoleProbe<V> probe, Object view) {
-        return probe.removal((V) view);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <V> Condition quorum(RoleProbe<V> probe, @Nullable Object view) {
+    private static Condition quorum(RoleProbe<Object> probe, @Nullable Object view) {
         if (view == null) {
             return Condition.notOk("the loop has not reported the role's state yet");
         }
         // The map holds, for each role, the view that the role's own probe returned, or a text.
-        return view instanceof String text ? Condition.notOk(text) : probe.quorum((V) view);
+        return view instanceof String text ? Condition.notOk(text) : probe.quorum(view);
     }
 }

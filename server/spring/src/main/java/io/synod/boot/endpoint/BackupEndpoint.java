@@ -12,13 +12,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Takes or drops a copy of a learner's data, and gives its files. Thread-safe. */
 @Endpoint(id = "backup")
-public final class BackupEndpoint {
-
-    private final LocalCalls calls;
-
-    public BackupEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record BackupEndpoint(LocalCalls calls) {
 
     @WriteOperation
     public WebEndpointResponse<Object> begin(@Nullable String copy, @Nullable Boolean drop) {

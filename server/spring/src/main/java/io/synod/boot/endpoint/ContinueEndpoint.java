@@ -8,13 +8,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Takes one step into a new log. Thread-safe. */
 @Endpoint(id = "continue")
-public final class ContinueEndpoint {
-
-    private final LocalCalls calls;
-
-    public ContinueEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record ContinueEndpoint(LocalCalls calls) {
 
     @WriteOperation
     public WebEndpointResponse<Object> step(String step, String continues, String members, int phase1, int phase2,

@@ -9,13 +9,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Lists and changes the members, at a proposer. Thread-safe. */
 @Endpoint(id = "members")
-public final class MembersEndpoint {
-
-    private final LocalCalls calls;
-
-    public MembersEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record MembersEndpoint(LocalCalls calls) {
 
     @ReadOperation
     public WebEndpointResponse<Object> members() {

@@ -7,13 +7,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /** Says what a node knows. Thread-safe. */
 @Endpoint(id = "paxos")
-public final class PaxosEndpoint {
-
-    private final LocalCalls calls;
-
-    public PaxosEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record PaxosEndpoint(LocalCalls calls) {
 
     @ReadOperation
     public @Nullable Object paxos() {

@@ -8,13 +8,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Says whether an acceptor votes, and has it rejoin. Thread-safe. */
 @Endpoint(id = "rejoin")
-public final class RejoinEndpoint {
-
-    private final LocalCalls calls;
-
-    public RejoinEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record RejoinEndpoint(LocalCalls calls) {
 
     @ReadOperation
     public WebEndpointResponse<Object> standing() {

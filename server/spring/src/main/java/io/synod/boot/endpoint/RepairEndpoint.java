@@ -8,13 +8,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Takes one step of filling a learner's log from a copy. Thread-safe. */
 @Endpoint(id = "repair")
-public final class RepairEndpoint {
-
-    private final LocalCalls calls;
-
-    public RepairEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record RepairEndpoint(LocalCalls calls) {
 
     @WriteOperation
     public WebEndpointResponse<Object> repair(String step, String repair, @Nullable String store,

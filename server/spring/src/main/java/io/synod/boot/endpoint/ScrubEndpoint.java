@@ -7,13 +7,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Has a learner check its store. Thread-safe. */
 @Endpoint(id = "scrub")
-public final class ScrubEndpoint {
-
-    private final LocalCalls calls;
-
-    public ScrubEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record ScrubEndpoint(LocalCalls calls) {
 
     @WriteOperation
     public WebEndpointResponse<Object> scrub() {

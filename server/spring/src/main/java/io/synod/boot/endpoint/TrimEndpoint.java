@@ -8,13 +8,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Has acceptors forget what learners hold. Thread-safe. */
 @Endpoint(id = "trim")
-public final class TrimEndpoint {
-
-    private final LocalCalls calls;
-
-    public TrimEndpoint(LocalCalls calls) {
-        this.calls = calls;
-    }
+public record TrimEndpoint(LocalCalls calls) {
 
     @WriteOperation
     public WebEndpointResponse<Object> trim(String instance, @Nullable String exclude) {

@@ -30,9 +30,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** The handlers of the table of calls, and the endpoints that every node has. JMX needs no web server. */
 @Configuration(proxyBeanMethods = false)
+@Import({PaxosEndpoint.class, ContinueEndpoint.class})
 public class CallsConfiguration {
 
     @Bean
@@ -60,16 +62,6 @@ public class CallsConfiguration {
             ObjectProvider<Subscribers> subscribers, ObjectProvider<Binding> own) {
         ServedNode served = new ServedNode(node, report, guard.tickets(), subscribers.getIfAvailable());
         return new LocalCalls(table, table.bind(served, own.stream().toList()));
-    }
-
-    @Bean
-    PaxosEndpoint paxosEndpoint(LocalCalls calls) {
-        return new PaxosEndpoint(calls);
-    }
-
-    @Bean
-    ContinueEndpoint continueEndpoint(LocalCalls calls) {
-        return new ContinueEndpoint(calls);
     }
 
     /** Where the configuration says that nodes of the cluster are. */

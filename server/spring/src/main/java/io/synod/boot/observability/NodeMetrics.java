@@ -1,120 +1,83 @@
 package io.synod.boot.observability;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.synod.cluster.key.KeyFollower;
 import io.synod.node.part.NodeCore;
-import io.synod.node.part.NodeDescription;
 import io.synod.protocol.NodeId;
-import io.synod.protocol.Quorums;
 import io.synod.protocol.codec.RejectReason;
-import io.synod.runtime.Node;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.udp.UdpCounters;
 import io.synod.udp.UdpEndpoint;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The meters that every node has, whatever its roles. All meters of a process carry the tags {@code role} and
  * {@code id}.
  */
-public final class NodeMetrics implements MeterBinder {
-
-    private final EventLoop loop;
-    private final Node node;
-    private final UdpEndpoint endpoint;
-    private final NodeDescription description;
-    private final KeyFollower keys;
-
-    public NodeMetrics(NodeCore core, UdpEndpoint endpoint) {
-        this.loop = core.loop();
-        this.node = core.node();
-        this.endpoint = endpoint;
-        this.description = core.description();
-        this.keys = core.keys();
-    }
+public record NodeMetrics(NodeCore core, UdpEndpoint endpoint) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        bindDatagrams(registry);
+        Meters meters = new Meters(registry);
+        bindDatagrams(meters);
         UdpCounters udp = endpoint.counters();
-        counter(registry, "paxos.transport.bytes", "direction", "in", udp, UdpCounters::receivedBytes);
-        counter(registry, "paxos.transport.bytes", "direction", "out", udp, UdpCounters::sentBytes);
-        counter(registry, "paxos.transport.batches", "direction", "in", udp, UdpCounters::receivedBatches);
-        counter(registry, "paxos.transport.batches", "direction", "out", udp, UdpCounters::sentBatches);
-        Gauge.builder("paxos.transport.receive.buffer", endpoint, UdpEndpoint::receiveBufferBytesGranted)
-                .baseUnit("bytes").strongReference(true).register(registry);
-        FunctionCounter.builder("paxos.transport.floods", udp, UdpCounters::floods).register(registry);
-        Gauge.builder("paxos.transport.lanes", endpoint, UdpEndpoint::sourceSockets).strongReference(true)
-                .register(registry);
-        Gauge.builder("paxos.transport.offload", endpoint, e -> e.offloads() ? 1 : 0).strongReference(true)
-                .register(registry);
-        NodeCounters counters = node.counters();
-        counter(registry, "paxos.link.bytes", "sending", "first", counters, NodeCounters::linkBytes);
-        counter(registry, "paxos.link.bytes", "sending", "repeat", counters, NodeCounters::linkBytesRepeated);
-        counter(registry, "paxos.messages.dropped", "where", "link", counters, NodeCounters::linkGivenUp);
-        counter(registry, "paxos.messages.dropped", "where", "local", counters, NodeCounters::localDropped);
-        counter(registry, "paxos.messages.dropped", "where", "commit", counters, NodeCounters::waitingDropped);
-        counter(registry, "paxos.messages.dropped", "where", "reassembly", counters,
-                NodeCounters::reassembliesDropped);
-        counter(registry, "paxos.messages.dropped", "where", "destination", counters,
-                NodeCounters::unknownDestination);
-        Gauge.builder("paxos.cluster.acceptors", node, n -> n.memberships().newest().acceptors().size())
+        meters.counter("paxos.transport.bytes", udp::receivedBytes, "direction", "in");
+        meters.counter("paxos.transport.bytes", udp::sentBytes, "direction", "out");
+        meters.counter("paxos.transport.batches", udp::receivedBatches, "direction", "in");
+        meters.counter("paxos.transport.batches", udp::sentBatches, "direction", "out");
+        meters.inBytes().gauge("paxos.transport.receive.buffer", endpoint::receiveBufferBytesGranted);
+        meters.counter("paxos.transport.floods", udp::floods);
+        meters.gauge("paxos.transport.lanes", endpoint::sourceSockets);
+        meters.gauge("paxos.transport.offload", () -> endpoint.offloads() ? 1 : 0);
+        NodeCounters counters = core.node().counters();
+        meters.counter("paxos.link.bytes", () -> counters.get(Count.LINK_BYTES), "sending", "first");
+        meters.counter("paxos.link.bytes", () -> counters.get(Count.LINK_BYTES_REPEATED), "sending", "repeat");
+        meters.counter("paxos.messages.dropped", () -> counters.get(Count.LINK_GIVEN_UP), "where", "link");
+        meters.counter("paxos.messages.dropped", () -> counters.get(Count.LOCAL_DROPPED), "where", "local");
+        meters.counter("paxos.messages.dropped", () -> counters.get(Count.WAITING_DROPPED), "where", "commit");
+        meters.counter("paxos.messages.dropped", () -> counters.get(Count.REASSEMBLIES_DROPPED), "where", "reassembly");
+        meters.counter("paxos.messages.dropped", () -> counters.get(Count.UNKNOWN_DESTINATION), "where", "destination");
+        meters.gauge("paxos.cluster.acceptors", () -> core.node().memberships().newest().acceptors().size());
+        meters.gauge("paxos.quorum.acceptors", () -> core.node().memberships().newest().quorums().phase1(), "phase",
+                "1");
+        meters.gauge("paxos.quorum.acceptors", () -> core.node().memberships().newest().quorums().phase2(), "phase",
+                "2");
+        bindKeys(meters);
+        meters.counter("paxos.loop.rounds", core.loop()::rounds);
+        meters.counter("paxos.loop.commits", () -> counters.get(Count.COMMITS));
+        meters.gauge("paxos.loop.mailbox", core.loop()::mailboxTasks);
+        TimeGauge.builder("paxos.loop.pause.max", core.loop(), TimeUnit.NANOSECONDS, EventLoop::longestPauseNanos)
                 .strongReference(true).register(registry);
-        quorum(registry, "1", Quorums::phase1);
-        quorum(registry, "2", Quorums::phase2);
-        bindKeys(registry);
-        FunctionCounter.builder("paxos.loop.rounds", loop, EventLoop::rounds).register(registry);
-        FunctionCounter.builder("paxos.loop.commits", counters, NodeCounters::commits).register(registry);
-        Gauge.builder("paxos.loop.mailbox", loop, EventLoop::mailboxTasks).strongReference(true).register(registry);
-        TimeGauge.builder("paxos.loop.pause.max", loop, TimeUnit.NANOSECONDS, EventLoop::longestPauseNanos)
-                .strongReference(true).register(registry);
-        Gauge.builder("paxos.loop.waiting.messages", counters, NodeCounters::waitingMessages).strongReference(true)
-                .register(registry);
+        meters.gauge("paxos.loop.waiting.messages", () -> counters.get(Count.WAITING_MESSAGES));
     }
 
-    private void bindDatagrams(MeterRegistry registry) {
-        NodeCounters counters = node.counters();
+    private void bindDatagrams(Meters meters) {
+        NodeCounters counters = core.node().counters();
         UdpCounters udp = endpoint.counters();
-        FunctionCounter.builder("paxos.datagrams.received", udp, UdpCounters::received).register(registry);
-        FunctionCounter.builder("paxos.datagrams.sent", udp, UdpCounters::sent).register(registry);
+        meters.counter("paxos.datagrams.received", udp::received);
+        meters.counter("paxos.datagrams.sent", udp::sent);
         for (RejectReason reason : RejectReason.values()) {
-            counter(registry, "paxos.datagrams.rejected", "reason", reason.tag(), counters,
-                    c -> c.rejected(reason));
+            meters.counter("paxos.datagrams.rejected", () -> counters.rejected(reason), "reason", reason.tag());
         }
         String dropped = "paxos.datagrams.dropped";
-        counter(registry, dropped, "where", "receive_buffer", endpoint, e -> e.kernelDrops().orElse(0));
-        counter(registry, dropped, "where", "oversize", udp, UdpCounters::oversize);
-        counter(registry, dropped, "where", "receive_error", udp, UdpCounters::receiveErrors);
-        counter(registry, dropped, "where", "send_buffer", udp, UdpCounters::sendDropped);
-        counter(registry, dropped, "where", "send_error", udp, UdpCounters::sendErrors);
-        counter(registry, dropped, "where", "unresolved", udp, UdpCounters::unresolved);
+        meters.counter(dropped, () -> endpoint.kernelDrops().orElse(0), "where", "receive_buffer");
+        meters.counter(dropped, udp::oversize, "where", "oversize");
+        meters.counter(dropped, udp::receiveErrors, "where", "receive_error");
+        meters.counter(dropped, udp::sendDropped, "where", "send_buffer");
+        meters.counter(dropped, udp::sendErrors, "where", "send_error");
+        meters.counter(dropped, udp::unresolved, "where", "unresolved");
     }
 
-    private void bindKeys(MeterRegistry registry) {
-        Gauge.builder("paxos.security.key.id", keys, KeyFollower::sendingId).strongReference(true).register(registry);
-        FunctionCounter.builder("paxos.security.other.key.datagrams", node.counters(), NodeCounters::underOtherKey)
-                .register(registry);
-        for (NodeId peer : description.cluster().addresses().keySet()) {
-            if (!peer.equals(node.settings().nodeId())) {
-                Gauge.builder("paxos.peer.key.id", node, n -> n.keyIdOf(peer)).tag("peer", peer.toString())
-                        .strongReference(true).register(registry);
+    private void bindKeys(Meters meters) {
+        meters.gauge("paxos.security.key.id", core.keys()::sendingId);
+        meters.counter("paxos.security.other.key.datagrams", () -> core.node().counters().get(Count.OTHER_KEY));
+        for (NodeId peer : core.description().cluster().addresses().keySet()) {
+            if (!peer.equals(core.node().settings().nodeId())) {
+                meters.gauge("paxos.peer.key.id", () -> core.node().keyIdOf(peer), "peer", peer.toString());
             }
         }
-    }
-
-    private void quorum(MeterRegistry registry, String phase, ToDoubleFunction<Quorums> size) {
-        Gauge.builder("paxos.quorum.acceptors", node, n -> size.applyAsDouble(n.memberships().newest().quorums()))
-                .tag("phase", phase).strongReference(true).register(registry);
-    }
-
-    private static <T> void counter(MeterRegistry registry, String name, String tag, String value, T source,
-            ToDoubleFunction<T> read) {
-        FunctionCounter.builder(name, source, read).tag(tag, value).register(registry);
     }
 }

@@ -9,6 +9,7 @@ import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.world.Host;
@@ -38,11 +39,11 @@ public final class BoundsCheck {
     public void roundEnded(Host host) {
         NodeSettings.Bounds bounds = host.node().settings().bounds();
         NodeCounters counters = host.node().counters();
-        bound(host, "messages waiting for a commit", counters.waitingMessages(), bounds.waitingMessagesMax());
+        bound(host, "messages waiting for a commit", counters.get(Count.WAITING_MESSAGES), bounds.waitingMessagesMax());
         bound(
                 host,
                 "bytes waiting for a commit",
-                counters.waitingBytes(),
+                counters.get(Count.WAITING_BYTES),
                 bounds.waitingBytesMax() + ProtocolLimits.MESSAGE_BYTES_MAX);
     }
 

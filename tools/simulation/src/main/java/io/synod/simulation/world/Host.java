@@ -9,6 +9,7 @@ import io.synod.role.Write;
 import io.synod.runtime.LoopTask;
 import io.synod.runtime.Node;
 import io.synod.runtime.OutputSink;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.runtime.storage.Storage;
 import io.synod.runtime.transport.DatagramSink;
 import io.synod.simulation.random.SeededRandom;
@@ -474,9 +475,9 @@ public final class Host implements Storage, DatagramSink, OutputSink {
 
     private void receive(Node running, Packet packet, long now) {
         inboxBytes -= packet.bytes().length;
-        long before = running.counters().messagesReceived();
+        long before = running.counters().get(Count.MESSAGES_RECEIVED);
         running.receive(ByteBuffer.wrap(packet.bytes()), packet.source(), now);
-        observer.received(this, packet, running.counters().messagesReceived() > before);
+        observer.received(this, packet, running.counters().get(Count.MESSAGES_RECEIVED) > before);
     }
 
     @Override

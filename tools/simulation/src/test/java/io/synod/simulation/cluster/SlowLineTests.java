@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.ClusterLayout;
 import io.synod.runtime.setup.NodeCounters;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.simulation.CalmOptions;
 import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.NetworkOptions;
@@ -46,8 +47,8 @@ class SlowLineTests {
         long deliveredUnderLoad = run.cluster.delivered();
         run.run(2 * SECOND * seconds);
         double delivered = (double) run.cluster.delivered() * valueBytes;
-        double first = sum(run, NodeCounters::linkBytes);
-        double repeated = sum(run, NodeCounters::linkBytesRepeated);
+        double first = sum(run, counters -> counters.get(Count.LINK_BYTES));
+        double repeated = sum(run, counters -> counters.get(Count.LINK_BYTES_REPEATED));
         Outcome outcome = new Outcome((double) deliveredUnderLoad * valueBytes / seconds / LINE_BYTES_PER_SECOND,
                 repeated / (first + repeated),
                 first / delivered, highestRound(run) - ballot);

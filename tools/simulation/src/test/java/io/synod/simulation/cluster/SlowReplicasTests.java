@@ -6,6 +6,7 @@ import io.synod.client.view.ClientStats;
 import io.synod.proposer.Proposer;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.NodeType;
+import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.simulation.CalmOptions;
 import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.ApplicationOptions;
@@ -82,7 +83,7 @@ class SlowReplicasTests {
 
         /** How many bytes the links of some hosts have carried for each byte of the submitted values. */
         double sentPerValueByte(List<Host> hosts) {
-            long bytes = hosts.stream().filter(Host::isUp).mapToLong(host -> host.node().counters().linkBytes()).sum();
+            long bytes = hosts.stream().filter(Host::isUp).mapToLong(host -> host.node().counters().get(Count.LINK_BYTES)).sum();
             return (double) bytes / counts().submitted() / VALUE_BYTES;
         }
 
