@@ -74,15 +74,6 @@ public final class Bytes {
     }
 
     /**
-     * Returns whether this object and {@code other} are views of the same array. If they are, a reference to either
-     * object keeps the bytes of both in memory.
-     */
-    @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose
-    public boolean sharesArrayWith(Bytes other) {
-        return array == other.array;
-    }
-
-    /**
      * Returns the offset at which these bytes begin in {@code other}, or -1 if they are not a slice of {@code other}.
      */
     @SuppressWarnings("ReferenceEquality") // the arrays are compared by identity on purpose

@@ -39,7 +39,7 @@ class SnapshotSlicesTests {
     @Test
     void aRoundWritesOneSliceAndDeliveryContinuesAfterTheLast() {
         LearnerHarness harness = new LearnerHarness(LearnerHarness.settings(3, 1).withStoring(
-                LearnerSettings.Storing.MEMORY.withSnapshots(SNAPSHOT_AT, 1 << 20).withSnapshotSlice(SLICE_BYTES)))
+                new LearnerSettings.Storing(false, SNAPSHOT_AT, 1 << 20, SLICE_BYTES, 65_536, 32L << 20)))
                 .start().register(0);
         List<Bytes> log = log();
         LogState expected = LogState.empty();
@@ -66,7 +66,7 @@ class SnapshotSlicesTests {
     @Test
     void theNextRoundIsDueAtOnceUntilItIsComplete() {
         LearnerHarness harness = new LearnerHarness(LearnerHarness.settings(3, 1).withStoring(
-                LearnerSettings.Storing.MEMORY.withSnapshots(2, 1 << 20).withSnapshotSlice(SLICE_BYTES)))
+                new LearnerSettings.Storing(false, 2, 1 << 20, SLICE_BYTES, 65_536, 32L << 20)))
                 .start().register(0);
         harness.decide(1, log().get(0)).decide(2, log().get(1)).round();
         while (harness.outputs(LearnerSnapshot.class).isEmpty()) {

@@ -169,7 +169,7 @@ class StoringTests {
         assertThat(byInstances.outputs(LearnerSnapshot.class)).extracting(LearnerSnapshot::instance)
                 .containsExactly(12L);
         LearnerSettings settings = SETTINGS.withStoring(
-                STORING.withSnapshots(1_000, 2L * value(8).length()));
+                new LearnerSettings.Storing(true, 1_000, 2L * value(8).length(), 1 << 20, 6, 1 << 20));
         LearnerHarness byBytes =
                 new LearnerHarness(settings, recovery(before(9), true), new LearnerRules()).start().register(0);
         byBytes.decide(10, value(9)).round();

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class TrimRequesterTests {
 
+    private static final LearnerSettings.Trim ON_REQUEST =
+            new LearnerSettings.Trim(true, 100_000, 32L << 20, 8_192, LearnerSettings.Trim.NEVER.goneNanos(), 0);
+
     private static final Bytes KILOBYTE = Batches.of("x".repeat(1_000));
 
     private static final long GONE = 9_000 * MILLIS;
@@ -200,7 +203,7 @@ class TrimRequesterTests {
 
     @Test
     void anExplicitRequestComesWithAFreshReportAndEndsWhenAllHaveTrimmed() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         deliver(harness, 50, Bytes.EMPTY);
         harness.forget();
         TrimState done = new TrimState(40, 40, List.of(), List.of(50L, 50L));
@@ -214,7 +217,7 @@ class TrimRequesterTests {
 
     @Test
     void aLearnerInTheWayIsNamed() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         deliver(harness, 50, Bytes.EMPTY);
         TrimState blocked = new TrimState(40, 17, List.of(), List.of(50L, 17L));
         TrimOutcome outcome = ask(harness, 40, blocked, blocked);
@@ -232,7 +235,7 @@ class TrimRequesterTests {
 
     @Test
     void aLearnerThatLostItsStoreIsNamed() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         deliver(harness, 50, Bytes.EMPTY);
         TrimState before = new TrimState(10, 10, List.of(), List.of(50L, 50L));
         harness.say(0, before).say(1, before).say(2, before);
@@ -245,7 +248,7 @@ class TrimRequesterTests {
 
     @Test
     void anAcceptorThatWasNotToldAgainYetBlamesNobody() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         deliver(harness, 50, Bytes.EMPTY);
         TrimState fresh = new TrimState(40, 10, List.of(), List.of(0L, 0L));
         TrimState knows = new TrimState(40, 17, List.of(), List.of(50L, 17L));
@@ -254,7 +257,7 @@ class TrimRequesterTests {
 
     @Test
     void whatThisLearnerDoesNotHoldItselfIsNotAskedOfAcceptors() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         deliver(harness, 50, Bytes.EMPTY);
         TrimState state = new TrimState(0, 0, List.of(), List.of(50L, 50L));
         TrimOutcome outcome = ask(harness, 51, state, state, state);
@@ -265,7 +268,7 @@ class TrimRequesterTests {
 
     @Test
     void withoutAnswersThereIsAnOutcomeToo() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         TrimOutcome outcome = ask(harness, 40, new TrimState(40, 40, List.of(), List.of(50L, 50L)));
         assertThat(outcome.kind()).isEqualTo(TrimOutcome.Kind.NOT_ANSWERED);
     }
@@ -308,7 +311,7 @@ class TrimRequesterTests {
      */
     @Test
     void acceptorsThatRestartedAreAskedUntilTheyLeaveOutWhomTheyLeftOut() {
-        LearnerHarness harness = harness(LearnerSettings.Trim.NEVER.withAllowed(true));
+        LearnerHarness harness = harness(ON_REQUEST);
         deliver(harness, 50, Bytes.EMPTY);
         harness.service(effects -> harness.learner().requestTrim(4, 40, List.of(1), harness.now, effects));
         for (int acceptor = 0; acceptor < 3; acceptor++) {

@@ -88,11 +88,6 @@ public record LearnerSettings(
             SettingRange.requireAtLeast("othersFirstNanos", othersFirstNanos, 0);
         }
 
-        public Trim withAllowed(boolean value) {
-            return new Trim(value, everyInstances, everyBytes, slackInstances, goneNanos, othersFirstNanos,
-                    takeOverNanos);
-        }
-
         public Trim withTakeOverNanos(long value) {
             return new Trim(allowed, everyInstances, everyBytes, slackInstances, goneNanos, othersFirstNanos, value);
         }
@@ -129,15 +124,6 @@ public record LearnerSettings(
 
         public Storing withDurable(boolean value) {
             return new Storing(value, snapshotInstances, snapshotBytes, snapshotSliceBytes, unstoredInstancesMax,
-                    unstoredBytesMax);
-        }
-
-        public Storing withSnapshots(long instances, long bytes) {
-            return new Storing(durable, instances, bytes, snapshotSliceBytes, unstoredInstancesMax, unstoredBytesMax);
-        }
-
-        public Storing withSnapshotSlice(int bytes) {
-            return new Storing(durable, snapshotInstances, snapshotBytes, bytes, unstoredInstancesMax,
                     unstoredBytesMax);
         }
     }

@@ -105,14 +105,6 @@ public record ProposerSettings(
         public static int batchBytes(int datagramBytesMax) {
             return datagramBytesMax - DATAGRAM_OVERHEAD_BYTES;
         }
-
-        public Batching withBatchBytesMax(int bytes) {
-            return new Batching(valueBytesMax, bytes, valuesMax, intervalNanosPerClient);
-        }
-
-        public Batching withValuesMax(int values) {
-            return new Batching(valueBytesMax, batchBytesMax, values, intervalNanosPerClient);
-        }
     }
 
     /**
@@ -158,10 +150,6 @@ public record ProposerSettings(
 
         public Window withBytes(int min, int max) {
             return new Window(instancesMax, partialInstancesMax, min, max, stragglersMax, stragglerBytesMax);
-        }
-
-        public Window withStragglers(int instances, int bytes) {
-            return new Window(instancesMax, partialInstancesMax, bytesMin, bytesMax, instances, bytes);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
  * exists only in the role itself, and is lost with the process. A restarted acceptor has therefore forgotten its votes,
  * and must not vote again (rule S10).
  */
-public final class MemoryStorage implements StorageEngine {
+public class MemoryStorage implements StorageEngine {
 
     private CommitReports reports = new CommitReports() {
         @Override

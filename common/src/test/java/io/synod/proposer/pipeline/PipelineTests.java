@@ -163,7 +163,8 @@ class PipelineTests {
 
     @Test
     void L2_stragglersAreKeptInABoundedBuffer() {
-        ProposerSettings settings = three().withWindow(ProposerSettings.Window.DEFAULT.withStragglers(10, 1_000));
+        ProposerSettings settings = three().withWindow(
+                new ProposerSettings.Window(512, 4, 128 << 10, 2 << 20, 10, 1_000));
         ProposerRig rig = ProposerRig.leader(settings);
         for (int i = 0; i < 200; i++) {
             Accept accept = propose(rig, 1 + i);

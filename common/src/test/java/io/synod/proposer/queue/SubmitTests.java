@@ -314,7 +314,7 @@ class SubmitTests {
     @Test
     void oneValueAnInstanceCutsBlocks() {
         ProposerSettings settings = three()
-                .withBatching(ProposerSettings.Batching.DEFAULT.withValuesMax(1))
+                .withBatching(new ProposerSettings.Batching(1 << 20, 65_251, 1, 200_000))
                 .withWindow(ProposerSettings.Window.DEFAULT.withPartialInstancesMax(100));
         ProposerRig rig = ProposerRig.leader(settings);
         rig.submit(1, new EntryWriter(200).renew(SESSION).encoded(block(1, 5)).take());
@@ -360,9 +360,9 @@ class SubmitTests {
     void batchesHaveWhatWasSubmittedInOrder() {
         RandomGenerator random = ProposerRig.random(3);
         for (int run = 0; run < 300; run++) {
-            ProposerSettings.Batching batching = ProposerSettings.Batching.DEFAULT
-                    .withValuesMax(random.nextInt(1, 40))
-                    .withBatchBytesMax(random.nextInt(64, 2_000));
+            int valuesMax = random.nextInt(1, 40);
+            ProposerSettings.Batching batching =
+                    new ProposerSettings.Batching(1 << 20, random.nextInt(64, 2_000), valuesMax, 200_000);
             SubmitQueue queue = new SubmitQueue(batching, ProposerSettings.Queue.DEFAULT);
             long next = 1;
             for (int i = random.nextInt(1, 10); i > 0; i--) {

@@ -42,18 +42,11 @@ public final class TokenWatch implements AutoCloseable {
     }
 
     /**
-     * Begins to watch a token. Close the watch when the connection ends.
+     * Begins to watch the token of a connection whose orderly end may wait for a client that does not read. Close the
+     * watch when the connection ends.
      *
      * @param caller null if the connection has no token; nothing is watched then
      * @param end runs at most once, in the shared task, so it must not block
-     */
-    public static TokenWatch start(@Nullable Caller caller, Runnable end) {
-        return start(caller, end, () -> {});
-    }
-
-    /**
-     * Begins to watch the token of a connection whose orderly end may wait for a client that does not read.
-     *
      * @param abort runs once if the watch is still open 750 ms after {@code end}; it must not block either
      */
     public static TokenWatch start(@Nullable Caller caller, Runnable end, Runnable abort) {

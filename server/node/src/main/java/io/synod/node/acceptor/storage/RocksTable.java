@@ -82,7 +82,7 @@ final class RocksTable implements AcceptorTable {
             promised = recovery.promised();
             AcceptedPages pages = new AcceptedPages();
             try (RocksIterator iterator = db.newIterator(accepted, all)) {
-                iterator.seek(instanceKey(recovery.trimPoint() + 1));
+                iterator.seek(StateRecords.number(recovery.trimPoint() + 1));
                 check(iterator, recovery, pages);
                 iterator.status();
             }
@@ -110,7 +110,7 @@ final class RocksTable implements AcceptorTable {
             for (byte[] name : readState(options).keys()) {
                 batch.delete(state, name);
             }
-            batch.deleteRange(accepted, instanceKey(0), instanceKey(Long.MAX_VALUE));
+            batch.deleteRange(accepted, StateRecords.number(0), StateRecords.number(Long.MAX_VALUE));
             put(new AcceptorWrite.ToldToRejoin(storageId));
             engine.commit(batch);
         } catch (RocksDBException e) {
@@ -141,7 +141,7 @@ final class RocksTable implements AcceptorTable {
         long bytes = 0;
         try (ReadOptions once = new ReadOptions().setFillCache(false).setVerifyChecksums(true);
                 RocksIterator iterator = db.newIterator(accepted, once)) {
-            for (iterator.seek(instanceKey(first)); iterator.isValid() && bytes < bytesMax; iterator.next()) {
+            for (iterator.seek(StateRecords.number(first)); iterator.isValid() && bytes < bytesMax; iterator.next()) {
                 AcceptedEntry entry = StateRecords.accepted(iterator.key(), iterator.value());
                 entries.add(entry);
                 bytes += entry.value().length() + (long) StateRecords.BALLOT_BYTES;
@@ -193,7 +193,7 @@ final class RocksTable implements AcceptorTable {
 
     private void putTrim(long trimPoint) throws RocksDBException {
         batch.put(state, StateRecords.TRIM, StateRecords.number(trimPoint));
-        batch.deleteRange(accepted, instanceKey(0), instanceKey(trimPoint + 1));
+        batch.deleteRange(accepted, StateRecords.number(0), StateRecords.number(trimPoint + 1));
     }
 
     private void putAccepted(long instance, Ballot ballot, Bytes bytes) throws RocksDBException {
@@ -205,10 +205,6 @@ final class RocksTable implements AcceptorTable {
         StateRecords.writeBallot(ballot, value);
         bytes.writeTo(value);
         batch.put(accepted, key.clear().putLong(instance).flip(), value.flip());
-    }
-
-    private static byte[] instanceKey(long instance) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(instance).array();
     }
 
     @Override
@@ -225,7 +221,7 @@ final class RocksTable implements AcceptorTable {
     }
 
     private void deleteFilesUpTo(long trimPoint) throws RocksDBException {
-        db.deleteFilesInRanges(accepted, List.of(instanceKey(0), instanceKey(trimPoint + 1)), false);
+        db.deleteFilesInRanges(accepted, List.of(StateRecords.number(0), StateRecords.number(trimPoint + 1)), false);
     }
 
     @Override
@@ -236,7 +232,7 @@ final class RocksTable implements AcceptorTable {
             deleteFilesUpTo(trimPoint);
             if (purge.hasRecordBelow(accepted, trimPoint + 1)) {
                 // The file that held the trim's deletion is gone, and a file with trimmed batches is left.
-                db.deleteRange(accepted, synced, instanceKey(0), instanceKey(trimPoint + 1));
+                db.deleteRange(accepted, synced, StateRecords.number(0), StateRecords.number(trimPoint + 1));
             }
             purge.retireLogs();
             purge.merge(accepted);

@@ -68,7 +68,7 @@ public final class LogStates {
             return loop.<@Nullable ObjectHistory>call((now, effects) -> role.logState().historyOf(object, role.logId()),
                     TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS));
         } catch (LoopUnavailableException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
+            throw ProblemException.unavailable(e);
         }
     }
 

@@ -42,10 +42,7 @@ public final class LeaseCall {
         connection.setConnectTimeout(WAIT_MILLIS);
         connection.setReadTimeout(WAIT_MILLIS);
         connection.setUseCaches(false);
-        byte[] asked = peers.seals().ask();
-        if (asked != null) {
-            connection.setRequestProperty(PeerSeals.ASKED, HexFormat.of().formatHex(asked));
-        }
+        byte[] asked = peers.seals().ask(connection);
         try {
             if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("it answers " + connection.getResponseCode() + " to " + PATH);

@@ -44,8 +44,13 @@ public final class PeerSeals {
     }
 
     /** Draws the salt for a request; returns null if there is no key. */
-    byte @Nullable [] ask() {
-        return keys.get() == null ? null : draw();
+    byte @Nullable [] ask(HttpURLConnection request) {
+        if (keys.get() == null) {
+            return null;
+        }
+        byte[] asked = draw();
+        request.setRequestProperty(ASKED, HexFormat.of().formatHex(asked));
+        return asked;
     }
 
     private byte[] draw() {

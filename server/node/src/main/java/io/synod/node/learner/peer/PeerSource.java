@@ -2,7 +2,6 @@ package io.synod.node.learner.peer;
 
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.RetentionLimits;
-import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
@@ -16,7 +15,6 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.retention.Holding;
-import io.synod.runtime.thread.Scheduler;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -30,7 +28,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -109,8 +106,8 @@ public final class PeerSource {
         }
 
         InputStream body() throws IOException {
-            membership.require(response);
-            return seals.open(response, path, asked);
+            peers.membership().require(response);
+            return peers.seals().open(response, path, asked);
         }
 
         /** Disconnects without waiting for the unread part, so the peer need not write the rest. */
@@ -121,17 +118,11 @@ public final class PeerSource {
     }
 
     private final URI peer;
-    private final ServiceCalls calls;
-    private final PeerSeals seals;
-    private final PeerMembership membership;
-    private final Scheduler scheduler;
+    private final PeerCalls peers;
 
     PeerSource(URI peer, PeerCalls peers) {
         this.peer = peer;
-        this.calls = peers.http();
-        this.seals = peers.seals();
-        this.membership = peers.membership();
-        this.scheduler = peers.scheduler();
+        this.peers = peers;
     }
 
     /**
@@ -184,7 +175,7 @@ public final class PeerSource {
         IOException last = new IOException("no answer");
         for (int attempt = 0; attempt < SNAPSHOT_TRIES; attempt++) {
             if (attempt > 0) {
-                scheduler.sleep(RETRY);
+                peers.scheduler().sleep(RETRY);
             }
             try (Answer answer = get("/peer/snapshot?instance=" + instance + "&offset=" + taken)) {
                 HttpURLConnection response = answer.response;
@@ -478,16 +469,13 @@ public final class PeerSource {
 
     /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of an answer. */
     private Answer get(String path) throws IOException {
-        HttpURLConnection connection = calls.open(peer.resolve(path));
+        HttpURLConnection connection = peers.http().open(peer.resolve(path));
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);
         connection.setReadTimeout(SILENT_MILLIS_MAX);
         connection.setUseCaches(false);
         // With this header, closing an unfinished answer ends the connection, so the peer need not write the rest.
         connection.setRequestProperty("Connection", "close");
-        byte[] asked = seals.ask();
-        if (asked != null) {
-            connection.setRequestProperty(PeerSeals.ASKED, HexFormat.of().formatHex(asked));
-        }
+        byte[] asked = peers.seals().ask(connection);
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_OK) {
             return new Answer(connection, path, asked);
