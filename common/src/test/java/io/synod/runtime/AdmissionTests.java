@@ -201,7 +201,8 @@ class AdmissionTests {
     void aResponseToAChallengeIsRepeatedInTheNextDatagramsInCaseItWasLost() {
         TestCluster.Host proposer = cluster.start(NodeType.PROPOSER, 1, 200);
         heartbeat(proposer, 1);
-        cluster.lost = datagram -> datagram.to().equals(ACCEPTOR) && acceptor.node.counters().get(Count.DATAGRAMS_RECEIVED) > 0;
+        cluster.lost = datagram -> datagram.to().equals(ACCEPTOR)
+                && acceptor.node.counters().get(Count.DATAGRAMS_RECEIVED) > 0;
         cluster.settle();
         assertThat(receivedWatermarks()).isEmpty();
         assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)).as("challenges").isPositive();

@@ -71,7 +71,8 @@ class NodeTests {
         }
         cluster.settle();
         assertThat(acceptor.role().received).hasSize(20);
-        assertThat(proposer.node.counters().get(Count.DATAGRAMS_SENT) - datagrams).as("one, and the two that test its size")
+        assertThat(proposer.node.counters().get(Count.DATAGRAMS_SENT) - datagrams)
+                .as("one, and the two that test its size")
                 .isEqualTo(3);
     }
 

@@ -4,6 +4,7 @@ import io.synod.role.Effects;
 import io.synod.runtime.LoopTask;
 import io.synod.runtime.Node;
 import io.synod.runtime.storage.CommitReports;
+import io.synod.runtime.thread.Scheduler;
 import io.synod.runtime.thread.Threads;
 import io.synod.runtime.transport.DatagramHandler;
 import io.synod.runtime.transport.Transport;
@@ -506,14 +507,7 @@ public final class EventLoop implements Loop, Runnable, CommitReports {
 
     /** Waits until the loop has ended, and returns false if the timeout passes first. */
     public boolean awaitEnd(long timeoutNanos) throws InterruptedException {
-        try {
-            var unused = ended.get(timeoutNanos, TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e); // cannot happen: the future is never completed exceptionally
-        }
+        return Scheduler.SYSTEM.awaitDone(ended, timeoutNanos);
     }
 
     /** {@linkplain Threads#awaitEnd Waits} for the loop's threads to end. Call it after the loop has ended. */

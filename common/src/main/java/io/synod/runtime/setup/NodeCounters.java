@@ -32,8 +32,8 @@ public final class NodeCounters {
         /** Bytes that were retransmitted over links (connections to peers). */
         LINK_BYTES_REPEATED,
         /**
-         * Messages that links have dropped, for example because too many bytes were queued, or because the peer was silent
-         * or had restarted.
+         * Messages that links have dropped, for example because too many bytes were queued, or because the peer was
+         * silent or had restarted.
          */
         LINK_GIVEN_UP,
         /** How many messages wait for a commit. */

@@ -157,7 +157,8 @@ class SealedNodesTests {
         }
         List<Message> received = List.copyOf(acceptor.role().messages());
         assertThat(received).hasSize(200);
-        long sent = acceptor.node.counters().get(Count.DATAGRAMS_SENT) + other.node.counters().get(Count.DATAGRAMS_SENT);
+        long sent = acceptor.node.counters().get(Count.DATAGRAMS_SENT)
+                + other.node.counters().get(Count.DATAGRAMS_SENT);
         List<TestCluster.Datagram> recorded = cluster.recordedFor(ACCEPTOR);
         for (TestCluster.Datagram datagram : recorded) {
             receive(datagram.bytes());
@@ -169,7 +170,8 @@ class SealedNodesTests {
         assertThat(other.role().received).isEmpty();
         // The other one does not know the client, so only the tag decides whether its datagrams open, and they do not.
         assertThat(other.node.counters().rejected(RejectReason.SEAL)).isEqualTo(recorded.size());
-        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT) + other.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(sent);
+        assertThat(acceptor.node.counters().get(Count.DATAGRAMS_SENT)
+                + other.node.counters().get(Count.DATAGRAMS_SENT)).isEqualTo(sent);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.property.PaxosProperties.SUBSCRIBERS_MAX;
 import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
+import io.synod.boot.config.ActionLifecycle;
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.endpoint.BackupEndpoint;
 import io.synod.boot.endpoint.RepairEndpoint;
@@ -96,24 +97,6 @@ public class LearnerConfiguration {
     /** Subscribers are told of the stop first of all, so that the web server need not wait for them. */
     @Bean
     SmartLifecycle subscribersEndFirst(Subscribers subscribers) {
-        return new SmartLifecycle() {
-            private volatile boolean running;
-
-            @Override
-            public void start() {
-                running = true;
-            }
-
-            @Override
-            public void stop() {
-                running = false;
-                subscribers.close();
-            }
-
-            @Override
-            public boolean isRunning() {
-                return running;
-            }
-        };
+        return new ActionLifecycle(SmartLifecycle.DEFAULT_PHASE, () -> {}, subscribers::close);
     }
 }

@@ -1,5 +1,6 @@
 package io.synod.service.replica;
 
+import io.synod.boot.config.ActionLifecycle;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.PaxosProperties;
 import io.synod.cluster.property.PropertyValues;
@@ -42,35 +43,13 @@ class ReplicaClientConfiguration {
 
     @Bean
     SmartLifecycle replicaClientLifecycle(ReplicaClient client) {
-        return new SmartLifecycle() {
-            private volatile boolean running;
-
-            @Override
-            public int getPhase() {
-                return PHASE;
+        return new ActionLifecycle(PHASE, () -> {
+            try {
+                client.start();
+            } catch (IOException e) {
+                throw new UncheckedIOException("the replica's client cannot open a UDP socket", e);
             }
-
-            @Override
-            public void start() {
-                try {
-                    client.start();
-                } catch (IOException e) {
-                    throw new UncheckedIOException("the replica's client cannot open a UDP socket", e);
-                }
-                running = true;
-            }
-
-            @Override
-            public void stop() {
-                running = false;
-                client.close();
-            }
-
-            @Override
-            public boolean isRunning() {
-                return running;
-            }
-        };
+        }, client::close);
     }
 
     /**

@@ -220,6 +220,7 @@ public final class StoreDirectory implements AutoCloseable {
                 + what + wayBack(identity), cause);
     }
 
+    /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */
     private static String wayBack(StoreIdentity identity) {
         return switch (identity.role()) {
             case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"

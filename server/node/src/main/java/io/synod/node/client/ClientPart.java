@@ -106,9 +106,6 @@ public final class ClientPart implements RolePart {
 
     @Override
     public OutputSink outputs() {
-        return output -> {
-            submissions.accept(output);
-            statusLogger.accept(output);
-        };
+        return OutputSink.toAll(List.of(submissions::accept, statusLogger));
     }
 }

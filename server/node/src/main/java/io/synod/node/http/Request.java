@@ -287,7 +287,7 @@ public final class Request {
     }
 
     /** Bounds what a problem repeats of a request. */
-    static String shortened(String text) {
+    public static String shortened(String text) {
         return text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "...";
     }
 

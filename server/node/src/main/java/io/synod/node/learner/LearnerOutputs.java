@@ -23,7 +23,7 @@ import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
-import io.synod.node.learner.call.TrimRequests;
+import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.repair.MissingCheckpoints;
@@ -48,7 +48,7 @@ final class LearnerOutputs implements OutputSink {
     private final Learner learner;
     private final DeliveredLog delivered;
     private final LearnerStore store;
-    private final TrimRequests trims;
+    private final Trims trims;
     private final ErasureCalls erasures;
     private final KeptErasures record;
     private final ReadIndexes reads;
@@ -62,7 +62,7 @@ final class LearnerOutputs implements OutputSink {
     private long reproposedFirst;
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
-    LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, TrimRequests trims,
+    LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, Trims trims,
             ErasureCalls erasures, KeptErasures record, RetentionCalls retention,
             ReadIndexes reads, Relays relays, CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher, Logger log) {
         this.log = log;

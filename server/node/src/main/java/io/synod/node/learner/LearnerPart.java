@@ -24,7 +24,6 @@ import io.synod.node.learner.call.QuietRenewals;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
-import io.synod.node.learner.call.TrimRequests;
 import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
@@ -192,8 +191,7 @@ public final class LearnerPart implements RolePart {
         repairer.add(failures);
         this.failureMessages = new FailureMessages(log, failures::fetch);
         this.summaries = new LogSummaries(consumers, failureMessages, log, store, index, kept, onDisk);
-        TrimRequests trimRequests = new TrimRequests(role, scheduler);
-        this.trims = new Trims(loop, trimRequests, configuration.id(),
+        this.trims = new Trims(loop, role, scheduler,
                 () -> host.memberships().get().newest().layout().learners(), configuration.excludeAfter());
         this.erasures = new ErasureCalls(role, loop,
                 configuration.reliesOnOtherDisks() ? new DurablePeers(peers) : null, scheduler);
@@ -208,7 +206,7 @@ public final class LearnerPart implements RolePart {
                 () -> retentionToPassOn(host));
         peerServer.giveUpHoles(givenUpThrough());
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
-        this.outputs = new LearnerOutputs(role, log, store, trimRequests, erasures, erasureRecord, retentionCalls,
+        this.outputs = new LearnerOutputs(role, log, store, trims, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
         this.repairCalls = new RepairCalls(repairs, store, configuration, scheduler);

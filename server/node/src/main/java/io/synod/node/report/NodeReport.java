@@ -128,7 +128,8 @@ public final class NodeReport {
         Throwable failure = loop.failure();
         return new LoopInfo(loop.state().name().toLowerCase(Locale.ROOT), failure == null ? null : failure.toString(),
                 current == null ? null : current.storageFailure(), loop.rounds(), loop.mailboxTasks(),
-                node.counters().get(Count.COMMITS), node.counters().get(Count.WAITING_MESSAGES), node.counters().get(Count.WAITING_BYTES),
+                node.counters().get(Count.COMMITS), node.counters().get(Count.WAITING_MESSAGES),
+                node.counters().get(Count.WAITING_BYTES),
                 TimeUnit.NANOSECONDS.toMicros(loop.longestPauseNanos()) / 1e3);
     }
 
@@ -153,7 +154,8 @@ public final class NodeReport {
     private KeyInfo keyInfo() {
         KeyRing ring = keys.ring();
         return new KeyInfo(keys.sendingId(), ring == null ? List.of() : ring.keys().stream().map(SealKey::id).toList(),
-                node.counters().get(Count.OTHER_KEY), keys.problem(), ring == null ? List.of() : KeyFile.fingerprints(ring));
+                node.counters().get(Count.OTHER_KEY), keys.problem(),
+                ring == null ? List.of() : KeyFile.fingerprints(ring));
     }
 
     private PeerInfo peerInfo(PeerDirectory.Peer peer) {

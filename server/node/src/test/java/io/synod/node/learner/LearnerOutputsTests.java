@@ -10,7 +10,7 @@ import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.RetentionCalls;
-import io.synod.node.learner.call.TrimRequests;
+import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.storage.KeptErasures;
@@ -31,7 +31,7 @@ class LearnerOutputsTests {
         log.takesOver(new Continuation(FORMER, 18));
         log.nameLog(FORMER);
         LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
-                mock(TrimRequests.class), mock(ErasureCalls.class), mock(KeptErasures.class),
+                mock(Trims.class), mock(ErasureCalls.class), mock(KeptErasures.class),
                 mock(RetentionCalls.class), mock(ReadIndexes.class), mock(Relays.class),
                 mock(CatchUpClient.class), null, mock(Logger.class));
 

@@ -3,6 +3,7 @@ package io.synod.boot.http;
 import static io.synod.cluster.property.PaxosProperties.ALLOWED_ORIGINS;
 import static io.synod.cluster.property.PaxosProperties.HTTP_BUNDLE;
 
+import io.synod.boot.config.ActionLifecycle;
 import io.synod.boot.config.HttpAccess;
 import io.synod.boot.endpoint.LocalCalls;
 import io.synod.cluster.http.RenewableTls;
@@ -41,11 +42,13 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** Serves the table of HTTP calls in a service, and reports how the port is guarded. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@Import({ProblemAdvice.class, ProblemErrorController.class})
 public class HttpConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(HttpConfiguration.class);
@@ -109,16 +112,6 @@ public class HttpConfiguration {
         return new CallFilter(server, properties.get(ALLOWED_ORIGINS), endpoints).registration();
     }
 
-    @Bean
-    ProblemAdvice problemAdvice() {
-        return new ProblemAdvice();
-    }
-
-    @Bean
-    ProblemErrorController problemErrorController() {
-        return new ProblemErrorController();
-    }
-
     /** The host adds this valve when it starts, so the valve answers before the one that Spring Boot adds. */
     @Bean
     TomcatContextCustomizer problemValve() {
@@ -146,29 +139,13 @@ public class HttpConfiguration {
     /** Says at each start what is wrong. */
     @Bean
     SmartLifecycle httpWarnings(HttpAccess access) {
-        return new SmartLifecycle() {
-            private volatile boolean running;
-
-            @Override
-            public void start() {
-                running = true;
-                if (access.isOpen()) {
-                    log.warn(WARNING);
-                } else if (!access.loopback() && !access.tls()) {
-                    log.warn("HTTP is not encrypted: anyone who sees the traffic can read tokens and values"
-                            + " (server.ssl.bundle encrypts it)");
-                }
+        return new ActionLifecycle(SmartLifecycle.DEFAULT_PHASE, () -> {
+            if (access.isOpen()) {
+                log.warn(WARNING);
+            } else if (!access.loopback() && !access.tls()) {
+                log.warn("HTTP is not encrypted: anyone who sees the traffic can read tokens and values"
+                        + " (server.ssl.bundle encrypts it)");
             }
-
-            @Override
-            public void stop() {
-                running = false;
-            }
-
-            @Override
-            public boolean isRunning() {
-                return running;
-            }
-        };
+        }, () -> {});
     }
 }

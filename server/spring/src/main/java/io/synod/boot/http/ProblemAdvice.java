@@ -1,5 +1,7 @@
 package io.synod.boot.http;
 
+import static io.synod.node.http.Request.shortened;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,8 +31,6 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 @RestControllerAdvice
 public final class ProblemAdvice extends ResponseEntityExceptionHandler {
 
-    private static final int SHOWN_CHARS_MAX = 120;
-
     @Override
     protected @Nullable ResponseEntity<Object> handleExceptionInternal(Exception failure, @Nullable Object body,
             HttpHeaders headers, HttpStatusCode status, WebRequest request) {
@@ -58,10 +58,10 @@ public final class ProblemAdvice extends ResponseEntityExceptionHandler {
                     "there is no " + wrong.getMethod() + " of " + path(request) + " here" + supported(wrong
                             .getSupportedHttpMethods());
             case HttpMediaTypeNotSupportedException wrong ->
-                    "Content-Type is '" + shortened(request.getHeader(HttpHeaders.CONTENT_TYPE)) + "'"
+                    "Content-Type is '" + shortened(String.valueOf(request.getHeader(HttpHeaders.CONTENT_TYPE))) + "'"
                             + supported(wrong.getSupportedMediaTypes());
             case HttpMediaTypeNotAcceptableException wrong ->
-                    "Accept is '" + shortened(request.getHeader(HttpHeaders.ACCEPT)) + "'"
+                    "Accept is '" + shortened(String.valueOf(request.getHeader(HttpHeaders.ACCEPT))) + "'"
                             + supported(wrong.getSupportedMediaTypes());
             case NoResourceFoundException _, NoHandlerFoundException _ ->
                     "there is nothing at " + path(request) + "; /api.html at a learner lists every call";
@@ -84,11 +84,5 @@ public final class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private static String firstLine(@Nullable String text) {
         return shortened(text == null ? "" : text.lines().findFirst().orElse(""));
-    }
-
-    private static String shortened(@Nullable String text) {
-        return text == null || text.length() <= SHOWN_CHARS_MAX
-                ? String.valueOf(text)
-                : text.substring(0, SHOWN_CHARS_MAX) + "...";
     }
 }

@@ -6,12 +6,14 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.node.part.NodeCore;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.codec.RejectReason;
+import io.synod.protocol.membership.Membership;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.setup.NodeCounters;
 import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.udp.UdpCounters;
 import io.synod.udp.UdpEndpoint;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The meters that every node has, whatever its roles. All meters of a process carry the tags {@code role} and
@@ -40,11 +42,10 @@ public record NodeMetrics(NodeCore core, UdpEndpoint endpoint) implements MeterB
         meters.counter("paxos.messages.dropped", () -> counters.get(Count.WAITING_DROPPED), "where", "commit");
         meters.counter("paxos.messages.dropped", () -> counters.get(Count.REASSEMBLIES_DROPPED), "where", "reassembly");
         meters.counter("paxos.messages.dropped", () -> counters.get(Count.UNKNOWN_DESTINATION), "where", "destination");
-        meters.gauge("paxos.cluster.acceptors", () -> core.node().memberships().newest().acceptors().size());
-        meters.gauge("paxos.quorum.acceptors", () -> core.node().memberships().newest().quorums().phase1(), "phase",
-                "1");
-        meters.gauge("paxos.quorum.acceptors", () -> core.node().memberships().newest().quorums().phase2(), "phase",
-                "2");
+        Supplier<Membership> members = () -> core.node().memberships().newest();
+        meters.gauge("paxos.cluster.acceptors", () -> members.get().acceptors().size());
+        meters.gauge("paxos.quorum.acceptors", () -> members.get().quorums().phase1(), "phase", "1");
+        meters.gauge("paxos.quorum.acceptors", () -> members.get().quorums().phase2(), "phase", "2");
         bindKeys(meters);
         meters.counter("paxos.loop.rounds", core.loop()::rounds);
         meters.counter("paxos.loop.commits", () -> counters.get(Count.COMMITS));

@@ -83,7 +83,8 @@ class SlowReplicasTests {
 
         /** How many bytes the links of some hosts have carried for each byte of the submitted values. */
         double sentPerValueByte(List<Host> hosts) {
-            long bytes = hosts.stream().filter(Host::isUp).mapToLong(host -> host.node().counters().get(Count.LINK_BYTES)).sum();
+            long bytes = hosts.stream().filter(Host::isUp)
+                    .mapToLong(host -> host.node().counters().get(Count.LINK_BYTES)).sum();
             return (double) bytes / counts().submitted() / VALUE_BYTES;
         }
 

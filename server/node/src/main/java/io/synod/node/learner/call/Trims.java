@@ -2,14 +2,22 @@ package io.synod.node.learner.call;
 
 import io.synod.answer.ProblemType;
 import io.synod.answer.TrimResult;
+import io.synod.learner.Learner;
 import io.synod.learner.output.TrimOutcome;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
+import io.synod.runtime.thread.Scheduler;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -23,23 +31,29 @@ import org.jspecify.annotations.Nullable;
 public final class Trims {
 
     private static final Logger log = Logger.of(Trims.class);
+    /** The learner tells an outcome after a second and a half at the latest. */
+    private static final long OUTCOME_MILLIS_MAX = 5_000;
 
     private final Loop loop;
-    private final TrimRequests requests;
+    private final Learner role;
+    private final Scheduler scheduler;
     private final int learner;
     private final IntSupplier learners;
     private final Duration excludeAfter;
+    private final AtomicLong numbers = new AtomicLong();
+    private final ConcurrentHashMap<Long, CompletableFuture<TrimOutcome>> waiting = new ConcurrentHashMap<>();
 
     /**
      * @param learners one more than the highest id of a learner, which may change
      * @param excludeAfter how long acceptors must have missed a learner before they trim without it
      */
-    public Trims(Loop loop, TrimRequests requests, int learner, IntSupplier learners, Duration excludeAfter) {
+    public Trims(Loop loop, Learner role, Scheduler scheduler, IntSupplier learners, Duration excludeAfter) {
         this.learners = learners;
         this.excludeAfter = excludeAfter;
         this.loop = loop;
-        this.requests = requests;
-        this.learner = learner;
+        this.role = role;
+        this.scheduler = scheduler;
+        this.learner = role.id();
     }
 
     /**
@@ -68,7 +82,7 @@ public final class Trims {
         excluded.forEach(id -> log.warn("By request, acceptors are asked to trim without learner {}, if it has not"
                 + " reported for a while; when that learner comes back, it takes the log from another learner", id));
         try {
-            return answer(requests.trim(loop, number, excluded));
+            return answer(request(number, excluded));
         } catch (LoopUnavailableException e) {
             throw ProblemException.unavailable(e);
         }
@@ -132,5 +146,36 @@ public final class Trims {
     private static ProblemException withState(ProblemException problem, TrimOutcome outcome) {
         return problem.with("acceptors", outcome.trimPoints()).with("learners", outcome.held())
                 .with("excluded", outcome.excluded()).with("notExcluded", outcome.notExcluded());
+    }
+
+    /**
+     * Asks to trim and waits for the outcome.
+     *
+     * @throws LoopUnavailableException if the loop does not take the request, or tells no outcome
+     */
+    private TrimOutcome request(long instance, List<Integer> excluded) throws InterruptedException {
+        long number = numbers.incrementAndGet();
+        CompletableFuture<TrimOutcome> outcome = new CompletableFuture<>();
+        waiting.put(number, outcome);
+        try {
+            if (!loop.execute((nowNanos, effects) -> role.requestTrim(number, instance, excluded, nowNanos,
+                    effects))) {
+                throw new LoopUnavailableException(
+                        "the learner cannot take the request to trim: its queue is full, or its loop has ended");
+            }
+            return scheduler.await(outcome, TimeUnit.MILLISECONDS.toNanos(OUTCOME_MILLIS_MAX));
+        } catch (ExecutionException | TimeoutException e) {
+            throw new LoopUnavailableException("the learner reported no outcome", e);
+        } finally {
+            waiting.remove(number);
+        }
+    }
+
+    /** Passes an outcome to the request that waits for it. The loop's thread calls it. */
+    public void onOutcome(TrimOutcome outcome) {
+        CompletableFuture<TrimOutcome> asked = waiting.get(outcome.request());
+        if (asked != null) {
+            asked.complete(outcome);
+        }
     }
 }

@@ -43,7 +43,7 @@ public final class PeerSeals {
         this.random = random;
     }
 
-    /** Draws the salt for a request; returns null if there is no key. */
+    /** Draws the salt for a request and adds it as a header; returns null if there is no key. */
     byte @Nullable [] ask(HttpURLConnection request) {
         if (keys.get() == null) {
             return null;

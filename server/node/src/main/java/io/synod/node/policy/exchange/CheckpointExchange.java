@@ -35,12 +35,7 @@ public final class CheckpointExchange {
      *
      * @param timeMillis when an application stored it; 0 for an object's checkpoint, or if the peer does not say
      */
-    public record Offer(long instance, String name, long timeMillis) {
-
-        public Offer(long instance, String name) {
-            this(instance, name, 0);
-        }
-    }
+    public record Offer(long instance, String name, long timeMillis) {}
 
     private record Demand(long id, Set<String> names, long survey) {}
 

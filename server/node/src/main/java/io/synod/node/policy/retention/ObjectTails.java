@@ -71,12 +71,7 @@ public final class ObjectTails {
         return last;
     }
 
-    /** Returns whether the tails must be stored before more of the log is read. */
-    public boolean isFull() {
-        return isFull(BYTES_MAX);
-    }
-
-    /** Does the same for a process that has room only for fewer bytes than {@link #BYTES_MAX}. */
+    /** Returns whether the tails must be stored before more is read, given room for at most {@link #BYTES_MAX}. */
     public boolean isFull(long bytesMax) {
         return bytes >= bytesMax;
     }

@@ -51,7 +51,7 @@ class CheckpointTransfersTests {
 
     private static final LogId LOG = new LogId(0xABC);
     private static final String SEATS = ObjectLayout.SNAPSHOTS + "seats";
-    private static final Offer OFFER = new Offer(1, SEATS);
+    private static final Offer OFFER = new Offer(1, SEATS, 0);
     private static final byte[] SNAPSHOT = {1, 2, 3};
 
     @TempDir
@@ -180,6 +180,6 @@ class CheckpointTransfersTests {
             deliver(number, value("other", number));
         }
 
-        assertThat(peer.checkpoints().offers()).containsExactly(new Offer(1, skips));
+        assertThat(peer.checkpoints().offers()).containsExactly(new Offer(1, skips, 0));
     }
 }

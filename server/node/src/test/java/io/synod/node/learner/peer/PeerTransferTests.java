@@ -417,7 +417,7 @@ class PeerTransferTests {
                     bytes -> taken.add(new String(bytes.readAllBytes(), StandardCharsets.UTF_8)));
         }
         assertThat(taken).containsExactly(orders.name(), "");
-        assertThatThrownBy(() -> source.checkpoint(LogId.UNKNOWN, new Offer(300, ""), InputStream::close))
+        assertThatThrownBy(() -> source.checkpoint(LogId.UNKNOWN, new Offer(300, "", 0), InputStream::close))
                 .isInstanceOf(PeerSource.GoneException.class);
     }
 

@@ -11,7 +11,7 @@ class PeerOffersTests {
 
     @Test
     void aHoleHidesNeitherACheckpointBeforeItNorTheSnapshotAtItsEnd() {
-        Offer early = new Offer(5, "books");
+        Offer early = new Offer(5, "books", 0);
         PeerOffers offers = new PeerOffers(1, new StoreDamage(18, 20, "a checksum differs"), List.of(early));
 
         assertThat(offers.checkpoints()).containsExactly(early);

@@ -50,7 +50,7 @@ class CheckpointExchangeTests {
     }
 
     private static Fetch copy(String peer, long instance, String name) {
-        return new Fetch(peer, new Offer(instance, name), false);
+        return new Fetch(peer, new Offer(instance, name, 0), false);
     }
 
     private void fetches(Fetch fetch) {
@@ -71,8 +71,8 @@ class CheckpointExchangeTests {
         settle();
         newest.put(SEATS, 50L);
         asksBoth(INTERVAL_NANOS);
-        lists("a", new Offer(60, SEATS));
-        lists("b", new Offer(70, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
+        lists("b", new Offer(70, SEATS, 0));
 
         fetches(copy("b", 70, SEATS));
         assertThat(after(0)).isEmpty();
@@ -88,7 +88,7 @@ class CheckpointExchangeTests {
             lists("b");
         }
         asksBoth(ExchangePeer.INTERVAL_NANOS_MAX);
-        lists("a", new Offer(30, "books"));
+        lists("a", new Offer(30, "books", 0));
         lists("b");
 
         assertThat(after(INTERVAL_NANOS)).containsExactly(new Ask("a"));
@@ -98,10 +98,10 @@ class CheckpointExchangeTests {
     void nothingIsTakenFromAnotherLog() {
         settle();
         asksBoth(INTERVAL_NANOS);
-        exchange.onList("a", new LogId(6), List.of(new Offer(60, SEATS)));
+        exchange.onList("a", new LogId(6), List.of(new Offer(60, SEATS, 0)));
         assertThat(after(0)).isEmpty();
 
-        lists("b", new Offer(60, SEATS));
+        lists("b", new Offer(60, SEATS, 0));
         log = new LogId(7);
         asksBoth(0);
     }
@@ -110,12 +110,12 @@ class CheckpointExchangeTests {
     void aSnapshotThatTheOwnLogDoesNotReachIsExtendedFromThePeersLog() {
         first = 500;
         asksBoth(0);
-        lists("a", new Offer(10, SKIPS), new Offer(60, SEATS));
+        lists("a", new Offer(10, SKIPS, 0), new Offer(60, SEATS, 0));
         lists("b");
         fetches(copy("a", 10, SKIPS));
         fetches(copy("a", 60, SEATS));
 
-        Fetch extension = new Fetch("a", new Offer(60, SEATS), true);
+        Fetch extension = new Fetch("a", new Offer(60, SEATS, 0), true);
         for (long reached : new long[] {498, 499}) {
             assertThat(after(0)).containsExactly(extension);
             newest.put(SEATS, reached);
@@ -128,7 +128,7 @@ class CheckpointExchangeTests {
     void anApplicationsCheckpointIsTakenOnlyByAnUnsettledLearnerThatLacksIt() {
         newest.put("own", 10L);
         settle();
-        Offer[] offers = {new Offer(20, "own"), new Offer(30, "books")};
+        Offer[] offers = {new Offer(20, "own", 0), new Offer(30, "books", 0)};
         asksBoth(INTERVAL_NANOS);
         lists("a", offers);
         lists("b");
@@ -148,7 +148,7 @@ class CheckpointExchangeTests {
         lists("b");
         asksBoth(0);
 
-        lists("a", new Offer(60, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
         lists("b");
         fetches(copy("a", 60, SEATS));
         assertThat(after(0)).containsExactly(new Settled(3));
@@ -183,7 +183,7 @@ class CheckpointExchangeTests {
     @Test
     void m22ALearnerThatKnowsOfAnObjectAndLacksItStaysUnsettledAndSaysSo() {
         asksBoth(0);
-        lists("a", new Offer(60, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
         lists("b");
         assertThat(after(0)).containsExactly(copy("a", 60, SEATS));
         exchange.onFetched(copy("a", 60, SEATS), "cut off", nowNanos);
@@ -195,7 +195,7 @@ class CheckpointExchangeTests {
         lists("b");
         assertThat(after(TIMEOUT_NANOS)).doesNotContain(new Settled(2));
 
-        lists("a", new Offer(60, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
         lists("b");
         fetches(copy("a", 60, SEATS));
         assertThat(after(0)).containsExactly(new Settled(2));
@@ -205,11 +205,11 @@ class CheckpointExchangeTests {
     void anotherPeerStandsInForOneThatHangsInATransfer() {
         settle();
         asksBoth(INTERVAL_NANOS);
-        lists("a", new Offer(60, SEATS));
-        lists("b", new Offer(60, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
+        lists("b", new Offer(60, SEATS, 0));
         assertThat(after(0)).containsExactly(copy("a", 60, SEATS));
         asksBoth(INTERVAL_NANOS);
-        lists("b", new Offer(60, SEATS));
+        lists("b", new Offer(60, SEATS, 0));
 
         assertThat(after(TIMEOUT_NANOS)).contains(copy("b", 60, SEATS));
     }
@@ -219,7 +219,7 @@ class CheckpointExchangeTests {
         newest.put(SEATS, 50L);
         settle();
         asksBoth(INTERVAL_NANOS);
-        lists("a", new Offer(60, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
         Fetch fetch = copy("a", 60, SEATS);
         assertThat(after(0)).containsExactly(fetch);
         exchange.onFetched(fetch, "no room", nowNanos);
@@ -237,7 +237,7 @@ class CheckpointExchangeTests {
         asksBoth(0);
         exchange.onNoList("a", "refused", false);
         assertThat(after(0)).isEmpty();
-        lists("b", new Offer(60, SEATS));
+        lists("b", new Offer(60, SEATS, 0));
 
         fetches(copy("b", 60, SEATS));
         assertThat(after(0)).containsExactly(new Answer(1, null));
@@ -268,7 +268,7 @@ class CheckpointExchangeTests {
 
         exchange.demand(2, List.of(SEATS));
         asksBoth(0);
-        lists("a", new Offer(60, SEATS));
+        lists("a", new Offer(60, SEATS, 0));
         exchange.onNoList("b", "refused", false);
         assertThat(after(0))
                 .containsExactly(new Answer(2, "this learner has not yet heard what a knows: it has log " + LOG));
@@ -279,7 +279,7 @@ class CheckpointExchangeTests {
         settle();
         exchange.demand(1, List.of(SKIPS));
         asksBoth(0);
-        lists("a", new Offer(60, SKIPS));
+        lists("a", new Offer(60, SKIPS, 0));
         lists("b");
         assertThat(after(0)).containsExactly(copy("a", 60, SKIPS));
         exchange.onFetched(copy("a", 60, SKIPS), "it is damaged", nowNanos);

@@ -61,8 +61,8 @@ class ObjectTailsTests {
     void theGatheredBytesAreBounded() {
         Bytes half = value("seats", 1, new byte[(int) (ObjectTails.BYTES_MAX / 2)]);
         deliver(half);
-        assertThat(tails.isFull()).isFalse();
+        assertThat(tails.isFull(ObjectTails.BYTES_MAX)).isFalse();
         deliver(half);
-        assertThat(tails.isFull()).isTrue();
+        assertThat(tails.isFull(ObjectTails.BYTES_MAX)).isTrue();
     }
 }
