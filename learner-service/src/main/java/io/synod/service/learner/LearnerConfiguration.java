@@ -4,9 +4,9 @@ import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.property.PaxosProperties.SUBSCRIBERS_MAX;
 import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
+import io.synod.boot.config.ActionLifecycle;
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.endpoint.BackupEndpoint;
-import io.synod.boot.endpoint.LocalCalls;
 import io.synod.boot.endpoint.RepairEndpoint;
 import io.synod.boot.endpoint.ScrubEndpoint;
 import io.synod.boot.endpoint.TrimEndpoint;
@@ -30,7 +30,8 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /** The WebSocket, the meters and the endpoints of a node's learner. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
-@Import({LearnerWebSocketConfiguration.class, ConnectionConfiguration.class})
+@Import({LearnerWebSocketConfiguration.class, ConnectionConfiguration.class, ScrubEndpoint.class, RepairEndpoint.class,
+        TrimEndpoint.class, BackupEndpoint.class})
 public class LearnerConfiguration {
 
     @Bean
@@ -58,8 +59,7 @@ public class LearnerConfiguration {
     @Bean
     LearnerMetrics learnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscribers,
             PropertyValues properties) {
-        return new LearnerMetrics(node.views(), learner.probe(), learner.log(), subscribers, learner.readIndexes(),
-                learner.commitTimes(), learner.store(), properties.get(LEARNER_FREE_BYTES_MIN), learner.retention());
+        return new LearnerMetrics(node.views(), learner, subscribers, properties.get(LEARNER_FREE_BYTES_MIN));
     }
 
     @Bean
@@ -97,44 +97,6 @@ public class LearnerConfiguration {
     /** Subscribers are told of the stop first of all, so that the web server need not wait for them. */
     @Bean
     SmartLifecycle subscribersEndFirst(Subscribers subscribers) {
-        return new SmartLifecycle() {
-            private volatile boolean running;
-
-            @Override
-            public void start() {
-                running = true;
-            }
-
-            @Override
-            public void stop() {
-                running = false;
-                subscribers.close();
-            }
-
-            @Override
-            public boolean isRunning() {
-                return running;
-            }
-        };
-    }
-
-    @Bean
-    ScrubEndpoint scrubEndpoint(LocalCalls calls) {
-        return new ScrubEndpoint(calls);
-    }
-
-    @Bean
-    RepairEndpoint repairEndpoint(LocalCalls calls) {
-        return new RepairEndpoint(calls);
-    }
-
-    @Bean
-    TrimEndpoint trimEndpoint(LocalCalls calls) {
-        return new TrimEndpoint(calls);
-    }
-
-    @Bean
-    BackupEndpoint backupEndpoint(LocalCalls calls) {
-        return new BackupEndpoint(calls);
+        return new ActionLifecycle(SmartLifecycle.DEFAULT_PHASE, () -> {}, subscribers::close);
     }
 }

@@ -43,9 +43,14 @@ public final class PeerSeals {
         this.random = random;
     }
 
-    /** Draws the salt for a request; returns null if there is no key. */
-    byte @Nullable [] ask() {
-        return keys.get() == null ? null : draw();
+    /** Draws the salt for a request and adds it as a header; returns null if there is no key. */
+    byte @Nullable [] ask(HttpURLConnection request) {
+        if (keys.get() == null) {
+            return null;
+        }
+        byte[] asked = draw();
+        request.setRequestProperty(ASKED, HexFormat.of().formatHex(asked));
+        return asked;
     }
 
     private byte[] draw() {
