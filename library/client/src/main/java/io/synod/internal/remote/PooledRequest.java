@@ -7,6 +7,7 @@ import io.synod.connection.CallHead;
 import io.synod.connection.Channel;
 import io.synod.connection.ChannelEndedException;
 import io.synod.connection.ChannelInput;
+import io.synod.connection.Multiplexer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,7 +26,6 @@ final class PooledRequest implements Endpoint.Pending {
     private final HttpEndpoint http;
     private final String path;
     private @Nullable CallHead head;
-    private @Nullable ByteBuffer firstPart;
     private @Nullable IOException failure;
     private volatile boolean isAwaited;
 
@@ -42,31 +42,22 @@ final class PooledRequest implements Endpoint.Pending {
 
     @Override
     public boolean await(long nanos) throws InterruptedException {
-        long endNanos = System.nanoTime() + nanos;
         try {
             ByteBuffer message = channel.take(nanos);
-            if (message != null) {
-                head = CallHead.read(message);
-                firstPart = channel.take(endNanos - System.nanoTime());
-            }
+            head = message == null ? null : CallHead.read(message);
         } catch (IOException e) {
             failure = e;
         }
-        return wholeBody() != null;
-    }
-
-    private byte @Nullable [] wholeBody() {
-        return head != null && firstPart != null && head.line().equals(OK) && firstPart.limit() == head.bodyBytes()
-                && firstPart.capacity() == head.bodyBytes() ? firstPart.array() : null;
+        // A small body is one message.
+        return head != null && head.line().equals(OK) && head.bodyBytes() <= Multiplexer.MESSAGE_BYTES_MAX / 2
+                && channel.hasNews();
     }
 
     @Override
     public ServiceCalls.Answer answer(Duration wait) throws IOException {
         isAwaited = true;
         try {
-            byte[] whole = wholeBody();
-            ServiceCalls.Answer answer = whole == null ? readRest(wait.toNanos())
-                    : new ServiceCalls.Answer(HttpURLConnection.HTTP_OK, whole);
+            ServiceCalls.Answer answer = readRest(wait.toNanos());
             channel.closeLazily();
             if (!refusesToken(answer.status())) {
                 return answer;
@@ -88,10 +79,7 @@ final class PooledRequest implements Endpoint.Pending {
         }
         CallHead begun = head == null ? CallHead.take(channel, waitNanos) : head;
         ByteArrayOutputStream body = new ByteArrayOutputStream(Math.clamp(begun.bodyBytes(), 0, 2 << 20));
-        if (firstPart != null) {
-            body.write(firstPart.array(), firstPart.arrayOffset(), firstPart.limit());
-        }
-        new ChannelInput(channel, begun.bodyBytes() - body.size(), waitNanos).transferTo(body);
+        new ChannelInput(channel, begun.bodyBytes(), waitNanos).transferTo(body);
         return new ServiceCalls.Answer(Integer.parseInt(begun.line()), body.toByteArray());
     }
 

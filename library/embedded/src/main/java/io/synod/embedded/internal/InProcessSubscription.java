@@ -144,21 +144,6 @@ final class InProcessSubscription implements LearnerCalls.Subscription, Subscrib
     }
 
     @Override
-    public void sendText(String frame) {
-        throw new UnsupportedOperationException("the library reads binary frames");
-    }
-
-    @Override
-    public void flush() {
-        // Each frame is handed over at once.
-    }
-
-    @Override
-    public void ping() {
-        throw new UnsupportedOperationException("a reader in this process is not pinged");
-    }
-
-    @Override
     public void close(int code, String reason) {
         end = new LearnerException(code, reason);
         frames.add(END);

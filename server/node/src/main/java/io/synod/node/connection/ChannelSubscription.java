@@ -16,7 +16,6 @@ import io.synod.protocol.read.ReadRequest;
 import io.synod.protocol.read.ReadStart;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 
 /** Sends the frames of a {@link Subscriber} through a channel. A message of the application asks for the progress. */
@@ -116,21 +115,6 @@ public final class ChannelSubscription implements SubscriberSocket {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending to a subscriber");
         }
-    }
-
-    @Override
-    public void sendText(String frame) throws IOException {
-        throw new ProtocolException("a channel carries only binary frames");
-    }
-
-    @Override
-    public void flush() {
-        // Each frame is queued at once.
-    }
-
-    @Override
-    public void ping() {
-        // See isRemote.
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.synod.node.reading.subscription;
 
 import io.synod.node.reading.ReaderBudget;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 
 /**
@@ -39,16 +40,18 @@ public interface SubscriberSocket {
         return Thread.ofVirtual();
     }
 
-    /** Sends a frame of text, at the next {@link #flush} at the latest. */
-    void sendText(String frame) throws IOException;
+    /** Sends a frame of text, at the next {@link #flush} at the latest. The library takes none. */
+    default void sendText(String frame) throws IOException {
+        throw new ProtocolException("this connection carries only binary frames");
+    }
 
     /** Sends a binary frame at once. The buffer belongs to the connection from now on. */
     void sendBinary(ByteBuffer frame) throws IOException;
 
-    void flush() throws IOException;
+    default void flush() throws IOException {}
 
-    /** Sends a ping at once. */
-    void ping() throws IOException;
+    /** Sends a ping at once. Only a remote client gets any. */
+    default void ping() throws IOException {}
 
     /** Closes the connection with a close code of RFC 6455, and a reason of at most 123 bytes. */
     void close(int code, String reason) throws IOException;
