@@ -90,7 +90,7 @@ public final class StreamsCommand extends Subcommand {
         boolean isComplete = true;
         do {
             StreamListing page = learners.listStreams(
-ListRequest.of(prefix, next, (int) Math.min(left, StreamLimits.LISTED_MAX)));
+                    ListRequest.of(prefix, next, (int) Math.min(left, StreamLimits.LISTED_MAX)));
             if (log.isKnown() && !log.equals(page.log())) {
                 throw new CommandFailure(ExitStatus.FAILED,
                         "the cluster has changed to another log while its streams were listed; list them again");

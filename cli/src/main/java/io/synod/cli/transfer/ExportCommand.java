@@ -74,7 +74,8 @@ public final class ExportCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
         ReadStart begin = from == null ? null
-                : from.equals(EARLIEST) ? ReadStart.Edge.EARLIEST : new ReadStart.At(StreamClient.place("--from", from));
+                : from.equals(EARLIEST) ? ReadStart.Edge.EARLIEST
+                        : new ReadStart.At(StreamClient.place("--from", from));
         Path target = file == null || file.toString().equals("-") ? null : file;
         if (target != null && (Files.isDirectory(target) || !Files.isDirectory(folderOf(target)))) {
             throw new CommandFailure(ExitStatus.USAGE, target + " must be a file in a directory that exists");

@@ -30,7 +30,6 @@ public final class ErasureClient {
     private static final int INDEX_MAX = 999_999_999;
 
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    
 
     private final Learners learners;
 

@@ -297,7 +297,8 @@ public final class LogFeed implements AutoCloseable {
         List<LearnerCalls> all = learners.all();
         hasOthers = all.size() > 1;
         List<HedgedCalls.Outcome<LearnerCalls, LearnerCalls.Subscription>> outcomes = learners.subscriptions()
-                .first(health.policy().candidates(all), one -> one.subscribe(request), LearnerCalls.Subscription::close);
+                .first(health.policy().candidates(all), one -> one.subscribe(request),
+                        LearnerCalls.Subscription::close);
         if (outcomes.getLast() instanceof HedgedCalls.Answered(LearnerCalls answering, var made)) {
             health.policy().turnTo(all.indexOf(answering));
             learner = answering;

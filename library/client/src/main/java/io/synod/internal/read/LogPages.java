@@ -30,7 +30,7 @@ public final class LogPages {
 
     /** The calling thread itself waits so long for a page, before other learners may have to be asked too. */
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
-    
+
     private record Page(LearnerCalls learner, LogPage content, PageLosses losses) {}
 
     /** What a reader must know of a page. */
@@ -101,10 +101,12 @@ public final class LogPages {
             if (page.content.next().instance() > end.instance()) {
                 boolean hasMoved = !from.equals(new ReadStart.At(page.content.next()));
                 long served = hasMoved ? page.content.next().instance() : page.content.last() + 1;
-                return new ReadResult(page.content.log(), page.content.next(), served, isComplete, hasOmittedErased, mayPassErasure);
+                return new ReadResult(page.content.log(), page.content.next(), served, isComplete, hasOmittedErased,
+                        mayPassErasure);
             }
             // The first page has said where the read ends, so the other pages need no read index.
-            page = page(page.learner, request(page.content.log(), new ReadStart.At(page.content.next()), end), Demand.ERASURES);
+            page = page(page.learner, request(page.content.log(), new ReadStart.At(page.content.next()), end),
+                    Demand.ERASURES);
             if (!page.content.log().equals(end.log())) {
                 end = new LogEnd(page.content.log(), page.content.last());
                 mayPassErasure = true;
@@ -129,7 +131,8 @@ public final class LogPages {
             give(page, consumer);
             long left = wanted.getAsLong();
             if (left <= 0 || !new LogPosition(page.content.first(), 0).isBefore(page.content.next())) {
-                return new ReadResult(page.content.log(), page.content.next(), page.content.last() + 1, left <= 0 || !page.losses.mayHaveDropped(),
+                return new ReadResult(page.content.log(), page.content.next(), page.content.last() + 1,
+                        left <= 0 || !page.losses.mayHaveDropped(),
                         false, true);
             }
             learner = page.learner;

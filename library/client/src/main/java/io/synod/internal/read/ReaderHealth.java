@@ -171,7 +171,7 @@ public final class ReaderHealth<L> {
         switch (end.kind()) {
             case LOST -> throw new Failure.LogGone(end.reason());
             case WRONG_REQUEST, NO_TOKEN, FORBIDDEN, UNSUPPORTED ->
-                throw new Failure("the learner refuses the request to read: " + end.reason());
+                    throw new Failure("the learner refuses the request to read: " + end.reason());
             case CONFLICT, GONE -> {
                 if (lacking.isEmpty()) {
                     lackingNanos = nowNanos;

@@ -38,7 +38,8 @@ public final class ChannelEndpoint implements Endpoint {
     private static final String DAMAGED = "urn:synod:problem:damaged";
 
     /** An answer whose head has come. Its channel must be closed. */
-    record Begun(LearnerSocket socket, Channel channel, int status, CallHead head, long waitNanos) implements AutoCloseable {
+    record Begun(LearnerSocket socket, Channel channel, int status, CallHead head, long waitNanos)
+            implements AutoCloseable {
 
         /** Reads the body, into a stream if one is given and the status is 200. */
         Reply read(@Nullable OutputStream into) throws IOException {

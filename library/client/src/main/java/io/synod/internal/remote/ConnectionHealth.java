@@ -118,7 +118,8 @@ final class ConnectionHealth<H> {
 
     /** Returns whether the token is refused, and there is no hope for another. */
     boolean isDenied(long nowNanos) {
-        return refusedNanos != null && hasTriedAll() && failures.values().stream().anyMatch(ConnectionHealth::refusesToken)
+        return refusedNanos != null && hasTriedAll()
+                && failures.values().stream().anyMatch(ConnectionHealth::refusesToken)
                 && !(hasSupplier && nowNanos - refusedNanos < (wasConnected ? RENEWAL_NANOS_MAX : FIRST_TOKEN_NANOS));
     }
 

@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One WebSocket to one learner, with its channels. A {@link RemoteConnection} has one socket at a time. Thread-safe. */
+/**
+ * One WebSocket to one learner, with its channels. A {@link RemoteConnection} has one socket at a time. Thread-safe.
+ */
 final class LearnerSocket implements Multiplexer.End {
 
     /** Silence is counted in reads and not in time, so that a pause of this process does not count. */
@@ -31,7 +33,8 @@ final class LearnerSocket implements Multiplexer.End {
     private volatile @Nullable LearnerHeartbeat learner;
 
     /** @param onHeartbeat is told of each heartbeat, on the reading thread */
-    LearnerSocket(ClientWebSocket socket, PeerAddress host, RandomGenerator masks, Consumer<LearnerSocket> onHeartbeat) {
+    LearnerSocket(ClientWebSocket socket, PeerAddress host, RandomGenerator masks,
+            Consumer<LearnerSocket> onHeartbeat) {
         this.socket = socket;
         this.host = host;
         this.onHeartbeat = onHeartbeat;

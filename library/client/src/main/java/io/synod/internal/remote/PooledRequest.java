@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A GET on the socket of a {@link PooledEndpoint}. It is made again by HTTP if the socket breaks or its token is refused. */
+/**
+ * A GET on the socket of a {@link PooledEndpoint}. It is made again by HTTP if the socket breaks or its token is
+ * refused.
+ */
 final class PooledRequest implements Endpoint.Pending {
 
     private static final String OK = Integer.toString(HttpURLConnection.HTTP_OK);

@@ -28,8 +28,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lasting connection of an application. Its thread keeps one {@link LearnerSocket} to some learner, and reads that socket.
- * When the socket ends, the thread connects again, with a new token if there is a supplier. Thread-safe.
+ * The lasting connection of an application. Its thread keeps one {@link LearnerSocket} to some learner, and reads that
+ * socket. When the socket ends, the thread connects again, with a new token if there is a supplier. Thread-safe.
  */
 public final class RemoteConnection implements AutoCloseable {
 
@@ -113,7 +113,8 @@ public final class RemoteConnection implements AutoCloseable {
         try {
             WebSocketHandshake.Request request = new WebSocketHandshake.Request(url.prefix() + Multiplexer.PATH,
                     List.of(Multiplexer.PROTOCOL), authorization(), ask(ConnectionHealth::handshakeMillis));
-            return new LearnerSocket(WebSocketHandshake.open(dialer, security, host, request), host, random, this::onHeartbeat)
+            return new LearnerSocket(WebSocketHandshake.open(dialer, security, host, request), host, random,
+                    this::onHeartbeat)
                     .read();
         } catch (LearnerException e) {
             return HandshakeFailures.explain(host, e);
@@ -294,7 +295,9 @@ public final class RemoteConnection implements AutoCloseable {
         warnIfDue("a reader is refused: " + refusal);
     }
 
-    /** Says that a socket's learner lacks a part of the log. Returns whether the caller should ask at the next socket. */
+    /**
+     * Says that a socket's learner lacks a part of the log. Returns whether the caller should ask at the next socket.
+     */
     boolean onLack(LearnerSocket at, String request, String what) {
         if (at.isOpen() && ask(choice -> choice.onLack(request, at.learner(), System.nanoTime()))) {
             at.leave(what);

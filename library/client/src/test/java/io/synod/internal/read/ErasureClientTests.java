@@ -59,7 +59,7 @@ class ErasureClientTests {
                         long last = 60L + requests.size();
                         return LogPage.read(
                                 ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
-                                .putLong(LOG.value()).array());
+                                        .putLong(LOG.value()).array());
                     }
                     if (method.getName().equals("erase")) {
                         requests.add(Arrays.toString(arguments));
@@ -103,7 +103,8 @@ class ErasureClientTests {
                 new LearnerException(409, "no disk", "urn:synod:problem:no-store");
         LearnerCalls passed = learner(noDisk, missing());
         assertThat(erase(passed, passed)).isEqualTo(missing());
-        IOException other = new LearnerException(409, "it has paxos.learner.storage=memory", "urn:synod:problem:not-upgraded");
+        IOException other =
+                new LearnerException(409, "it has paxos.learner.storage=memory", "urn:synod:problem:not-upgraded");
         LearnerCalls conflicting = learner(other, missing());
         assertThatThrownBy(() -> erase(conflicting, conflicting)).isInstanceOf(Failure.Denied.class);
     }

@@ -80,7 +80,7 @@ class HungLearnerTests {
                         case "end" -> new LogEnd(LOG, last);
                         case "page" -> LogPage.read(
                                 ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
-                                .putLong(LOG.value()).array());
+                                        .putLong(LOG.value()).array());
                         case "listStreams" -> new StreamListing(LOG, List.of(), "s-" + last, true);
                         case "newestSnapshot" -> new SnapshotCalls.Newest.None();
                         case "firstInstance" -> 1L;

@@ -32,8 +32,8 @@ class LogPagesTests {
         return (LearnerCalls) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {LearnerCalls.class},
                 (self, method, arguments) -> switch (method.getName()) {
                     case "page" -> LogPage.read(
-                                ByteBuffer.allocate(36).putLong(10).putInt(0).putLong(first).putLong(9)
-                            .putLong(LOG.value()).array());
+                            ByteBuffer.allocate(36).putLong(10).putInt(0).putLong(first).putLong(9)
+                                    .putLong(LOG.value()).array());
                     case "erasure" -> new ErasureState(LOG, lastErasure, true, List.of(), null);
                     case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
                     case "hashCode" -> (int) first;

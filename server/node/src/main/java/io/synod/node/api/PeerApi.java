@@ -111,7 +111,8 @@ final class PeerApi {
                     .handledBy(served -> held(served, request -> StreamPages
                             .listing(served.learner(),
                                     new ReadParameters(request.query(), "prefix", "after", "limit").list(),
-                                    request.rights()).toBytes())),
+                                    request.rights())
+                            .toBytes())),
             call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
                     .revealsNoNames()
                     .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),

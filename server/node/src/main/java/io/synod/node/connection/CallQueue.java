@@ -31,7 +31,7 @@ final class CallQueue {
     private static final int OPEN_MAX = RUNNING_MAX + 4_096;
     /** A read without an index after this time goes on as any other call, whose handler knows how to refuse it. */
     private static final long INDEX_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
-    
+
     /**
      * A call that can be answered.
      *

@@ -77,7 +77,7 @@ class ChannelSubscriptionTests {
 
         int subscribe() throws Exception {
             ChannelExchange exchange = ChannelExchange.read(channels, new CallQueue.ReadyCall(open(), null, null),
-                new Connections.Handshake(null, null, "127.0.0.1", "localhost"));
+                    new Connections.Handshake(null, null, "127.0.0.1", "localhost"));
             server.serve(exchange);
             return exchange.status();
         }

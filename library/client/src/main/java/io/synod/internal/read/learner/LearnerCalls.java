@@ -25,7 +25,6 @@ public interface LearnerCalls extends SnapshotCalls {
 
     /** Stands for the log's last erasure in place of an instance. */
     long LATEST_ERASURE = -1;
-    
 
     /** The frames of a binary subprotocol that a learner sends. One thread takes them, and any may close them. */
     interface Subscription extends AutoCloseable {

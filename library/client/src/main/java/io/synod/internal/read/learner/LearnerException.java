@@ -6,8 +6,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why a learner refuses a call, or why a connection to it has ended or was not made. It has no stack trace, because
- * it is an answer and not a fault.
+ * Says why a learner refuses a call, or why a connection to it has ended or was not made. It has no stack trace,
+ * because it is an answer and not a fault.
  */
 public final class LearnerException extends IOException {
 

@@ -125,7 +125,7 @@ public final class Subscribers implements AutoCloseable {
             socket.close(end.kind().code(), end.reason());
             return;
         }
-        LogWatch.Follower follower = 
+        LogWatch.Follower follower =
                 watch.follow(subscription.cursor().interest(subscription.progress(), Long.MAX_VALUE));
         Subscriber subscriber = new Subscriber(socket, frames, log, subscription, follower, silenceNanosMax);
         ready.accept(subscriber);
