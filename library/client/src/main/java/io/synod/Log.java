@@ -6,6 +6,7 @@ import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.LogAccess;
 import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.LogPages;
 import io.synod.internal.read.OpenClaims;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.ErasureState;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -140,9 +143,8 @@ public final class Log<T> {
      * @throws IllegalArgumentException if the append exceeds a limit, which the message names
      */
     public CompletableFuture<Position> append(Append<? extends T> append) {
-        String key = append.key == null ? null : checked(append.key);
-        List<AtomicAppend.Value> values =
-                mapped(append.values, one -> new AtomicAppend.Value(one.labels(), encoded(one.value())));
+        String key = append.key;
+        List<AtomicAppend.Value> values = valuesOf(append);
         Tracing.Span span = traced.start(append);
         return span == null ? submit(append, values, key, null)
                 : TracedCalls.within(span, trace -> submit(append, values, key, trace));
@@ -160,12 +162,7 @@ public final class Log<T> {
                 appender.requireStreams();
                 return submit(trace == null ? labeled : trace.addTo(labeled, ProtocolLimits.VALUE_BYTES_USUAL), key);
             }
-            AtomicAppend atomic = AtomicAppend.of(key != null, values,
-                    mapped(append.moves,
-                            move -> new AtomicAppend.Move(move.consumer(), placeOf(move.from()), placeOf(move.to()),
-                                    move.epoch())),
-                    mapped(append.conditions,
-                            condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since()))));
+            AtomicAppend atomic = atomic(append, values);
             appender.append(trace == null ? atomic : trace.addTo(atomic, ProtocolLimits.VALUE_BYTES_USUAL),
                     key == null ? null : Bytes.ofUtf8(key), logOf(append), outcome -> complete(position, outcome));
         } catch (StreamCalls.ImpossibleException e) {
@@ -174,6 +171,58 @@ public final class Log<T> {
             interrupted(position);
         }
         return position;
+    }
+
+    List<AtomicAppend.Value> valuesOf(Append<? extends T> append) {
+        var unused = append.key == null ? "" : checked(append.key);
+        return mapped(append.values, one -> new AtomicAppend.Value(one.labels(), encoded(one.value())));
+    }
+
+    static AtomicAppend atomic(Append<?> append, List<AtomicAppend.Value> values) {
+        return AtomicAppend.of(append.key != null, values,
+                mapped(append.moves, move -> new AtomicAppend.Move(move.consumer(), placeOf(move.from()),
+                        placeOf(move.to()), move.epoch())),
+                mapped(append.conditions,
+                        condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since()))));
+    }
+
+    @Nullable
+    TraceContext traceOf(Tracing.Span span, Append<?> append) throws InterruptedException {
+        try {
+            return append.key == null || appender.keysIgnoreTraces() ? TracedCalls.contextOf(span) : null;
+        } catch (StreamCalls.ImpossibleException e) {
+            throw exceptionOf(e.outcome());
+        }
+    }
+
+    /** Submits the append of an aggregate. Other commands wait for it, so every failure becomes an outcome. */
+    void send(Append<? extends T> guarded, AtomicAppend encoded, Consumer<AppendOutcome> outcome) {
+        try {
+            appender.append(encoded, guarded.key == null ? null : Bytes.ofUtf8(guarded.key), logOf(guarded),
+                    Runnable::run, outcome);
+        } catch (StreamCalls.ImpossibleException e) {
+            outcome.accept(e.outcome());
+        } catch (InterruptedException | RuntimeException | Error e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            outcome.accept(new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE, "nothing is written: " + e));
+        }
+    }
+
+    /**
+     * Returns an aggregate, which keeps the states of streams so that a command need not read its stream.
+     *
+     * @param initial the state of a stream without events, which must not be changed afterwards
+     * @param evolve returns the state after an event, and depends on nothing else. It may change its argument, and runs
+     *     on the threads of commands
+     */
+    public <S> Aggregate<S, T> aggregate(S initial, BiFunction<S, ? super T, S> evolve) {
+        return new Aggregate<>(this, new Fold<>(initial, initial, evolve, updates.copies()::copyOf, codec));
+    }
+
+    LogPages pages(List<String> streams) {
+        return new LogPages(learners, streams);
     }
 
     /**
@@ -234,7 +283,7 @@ public final class Log<T> {
         return valid.getFirst();
     }
 
-    private void complete(CompletableFuture<Position> position, AppendOutcome outcome) {
+    void complete(CompletableFuture<Position> position, AppendOutcome outcome) {
         switch (outcome) {
             case AppendOutcome.Submitted submitted -> complete(position, submitted.outcome());
             case AppendOutcome.Impossible impossible -> position.completeExceptionally(exceptionOf(impossible));

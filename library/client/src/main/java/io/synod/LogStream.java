@@ -8,8 +8,6 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.read.LogEnd;
 import io.synod.protocol.read.ReadStart;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -64,18 +62,16 @@ public final class LogStream<T> {
     }
 
     ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
-        return ask(into -> pages.readAfter(earlier, needsWhole, seen, into), entries);
+        return ask(into -> pages.readAfter(earlier.log(), earlier.next(), needsWhole, seen, into), entries);
     }
 
     private History<T> history(@Nullable Position from) {
         Entries entries = new Entries(null, log.hasErased());
         ReadResult end = read(from, false, null, entries);
-        return historyOf(entries.all(), end, entries.hasMetErased());
+        return historyOf(entries.all().stream().map(this::decoded).toList(), end, entries.hasMetErased());
     }
 
-    History<T> historyOf(Collection<StreamEntry<byte[]>> entries, ReadResult end, boolean hasMetErased) {
-        List<StreamEntry<T>> decoded = new ArrayList<>(entries.size());
-        entries.forEach(entry -> decoded.add(decoded(entry)));
+    History<T> historyOf(List<StreamEntry<T>> decoded, ReadResult end, boolean hasMetErased) {
         History<T> history = new History<>(names, Collections.unmodifiableList(decoded),
                 Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
         if (end.hasOmittedErased() || hasMetErased) {

@@ -36,8 +36,7 @@ final class TracedCalls {
 
     /** Makes an append, and ends its span before the caller learns the outcome. */
     static CompletableFuture<Position> within(Tracing.Span span, Attempt attempt) {
-        TraceContext trace =
-                TraceContext.of(span.headers().get(TraceContext.PARENT), span.headers().get(TraceContext.STATE));
+        TraceContext trace = contextOf(span);
         CompletableFuture<Position> outcome;
         try {
             outcome = attempt.submit(trace).exceptionallyCompose(failure -> trace != null && mayBeDueToTrace(failure)
@@ -61,13 +60,17 @@ final class TracedCalls {
         return position;
     }
 
+    static @Nullable TraceContext contextOf(Tracing.Span span) {
+        return TraceContext.of(span.headers().get(TraceContext.PARENT), span.headers().get(TraceContext.STATE));
+    }
+
     /** The cluster may have a lower limit than usual, and a key from below level 4 matches only the same bytes. */
     private static boolean mayBeDueToTrace(Throwable failure) {
         return failure instanceof RefusedException refused && (refused.reason() == RefusedException.Reason.TOO_LARGE
                 || refused.reason() == RefusedException.Reason.KEY_OF_ANOTHER_VALUE);
     }
 
-    private static void end(Tracing.Span span, @Nullable Throwable failure) {
+    static void end(Tracing.Span span, @Nullable Throwable failure) {
         try {
             span.end().accept(failure);
         } catch (Throwable e) {

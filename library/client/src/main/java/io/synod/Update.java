@@ -1,5 +1,7 @@
 package io.synod;
 
+import io.synod.internal.aggregate.ErasureWatch;
+import io.synod.internal.aggregate.ValueCopies;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.SeenLog;
 import io.synod.internal.read.UpdateMachine;
@@ -22,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class Update<T> {
 
     /** What the updates of one {@link Synod} share. */
-    record Shared(SeenLog seen, UpdateQueue<UpdateMachine.Known<StreamEntry<byte[]>>> queue) {
+    record Shared(SeenLog seen, ErasureWatch erasures, ValueCopies copies,
+            UpdateQueue<UpdateMachine.Known<StreamEntry<byte[]>>> queue) {
 
         Shared() {
-            this(new SeenLog(), new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+            this(new SeenLog(), new ErasureWatch(), new ValueCopies(),
+                    new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
         }
     }
 
@@ -37,6 +41,9 @@ final class Update<T> {
     /** Why the last attempt has written nothing; null if the function had nothing to write. */
     private @Nullable Throwable failure;
     private @Nullable Position written;
+    /** The history of the last attempt, as it was read and as it was decoded. */
+    private List<StreamEntry<byte[]>> lastRead = List.of();
+    private List<StreamEntry<T>> lastDecoded = List.of();
 
     /**
      * @param from where the history begins; null for the earliest value
@@ -77,7 +84,7 @@ final class Update<T> {
     }
 
     @SuppressWarnings("unchecked") // a function in Kotlin throws checked exceptions, which its caller expects unwrapped
-    private static <X extends Throwable> void rethrow(Throwable thrown) throws X {
+    static <X extends Throwable> void rethrow(Throwable thrown) throws X {
         throw (X) thrown;
     }
 
@@ -111,7 +118,7 @@ final class Update<T> {
         Append<? extends T> append;
         CompletableFuture<Position> outcome;
         try {
-            History<T> history = view.historyOf(copyOf(known.entries()), known.end(), false);
+            History<T> history = view.historyOf(decoded(known.entries()), known.end(), false);
             append = Objects.requireNonNull(decide.apply(history),
                     "the function of an update has returned null; Append.empty() writes nothing");
             if (append.values.isEmpty() && append.moves.isEmpty()) {
@@ -135,13 +142,20 @@ final class Update<T> {
         }
     }
 
-    /** A codec may hand the bytes themselves to the function, and the next attempt needs them unchanged. */
-    private static List<StreamEntry<byte[]>> copyOf(List<StreamEntry<byte[]>> entries) {
-        List<StreamEntry<byte[]>> copy = new ArrayList<>(entries.size());
+    /** Decodes what is new, and what the last attempt may have changed. A codec may hand out the bytes themselves. */
+    @SuppressWarnings("ReferenceEquality") // a history that is continued keeps its entries
+    private List<StreamEntry<T>> decoded(List<StreamEntry<byte[]>> entries) {
+        List<StreamEntry<T>> all = new ArrayList<>(entries.size());
         for (StreamEntry<byte[]> one : entries) {
-            copy.add(new StreamEntry<>(one.position(), one.time(), one.streams(), one.headers(), one.value().clone()));
+            int at = all.size();
+            boolean isKept = at < lastRead.size() && lastRead.get(at) == one
+                    && log.updates().copies().isImmutable(lastDecoded.get(at).value());
+            all.add(isKept ? lastDecoded.get(at) : new StreamEntry<>(one.position(), one.time(), one.streams(),
+                    one.headers(), log.codec().decode(one.value().clone())));
         }
-        return copy;
+        lastRead = entries;
+        lastDecoded = all;
+        return all;
     }
 
     private UpdateMachine.Step afterRefusal(Throwable why, Append<?> decided, UpdateMachine<?> machine) {

@@ -112,6 +112,26 @@ public record AtomicAppend(boolean hasKey, List<Bytes> values, List<Move> moves,
         return new AtomicAppend(hasKey, encoded, List.copyOf(moves), List.copyOf(conditions));
     }
 
+    /** Returns one append with the values of several. If there are several, each must have values and nothing else. */
+    public static AtomicAppend joined(List<AtomicAppend> parts) {
+        if (parts.size() == 1) {
+            return parts.getFirst();
+        }
+        List<Value> all = new ArrayList<>();
+        parts.forEach(part -> all.addAll(part.decodedValues()));
+        return of(false, all, List.of(), List.of());
+    }
+
+    /** Returns the values as {@link #of} took them. */
+    public List<Value> decodedValues() {
+        List<Value> decoded = new ArrayList<>(values.size());
+        for (int i = 0; i < values.size(); i++) {
+            LabeledValue labeled = Objects.requireNonNull(LabeledValue.of(value(i)));
+            decoded.add(new Value(labeled.labels(), labeled.value()));
+        }
+        return decoded;
+    }
+
     private static Bytes withLength(Bytes labeled) {
         ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + labeled.length()).putInt(labeled.length());
         labeled.writeTo(out);

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +60,7 @@ public final class TraceContext {
     /** Does the same for the values of an append, for which {@code bytesMax} holds as a whole. */
     public AtomicAppend addTo(AtomicAppend append, int bytesMax) {
         List<AtomicAppend.Value> values = new ArrayList<>(append.values().size());
-        for (int i = 0; i < append.values().size(); i++) {
-            LabeledValue labeled = Objects.requireNonNull(LabeledValue.of(append.value(i)));
-            values.add(new AtomicAppend.Value(addTo(labeled.labels()), labeled.value()));
-        }
+        append.decodedValues().forEach(one -> values.add(new AtomicAppend.Value(addTo(one.labels()), one.bytes())));
         AtomicAppend traced = AtomicAppend.of(append.hasKey(), values, append.moves(), append.conditions());
         return traced.toBytes().length() <= bytesMax ? traced : append;
     }

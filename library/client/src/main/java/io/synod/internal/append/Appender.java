@@ -137,6 +137,12 @@ public final class Appender implements AutoCloseable {
      */
     public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
             throws InterruptedException {
+        append(append, key, log, outcomes, outcome);
+    }
+
+    /** Does the same, and has the outcome told by an executor. Code of the library needs no thread for that. */
+    public void append(AtomicAppend append, @Nullable Bytes key, LogId log, Executor telling,
+            Consumer<AppendOutcome> outcome) throws InterruptedException {
         submissions.submit(append, key, log, bytes -> {
             if (budget.isUsedUp()) {
                 submitAll();
@@ -150,7 +156,7 @@ public final class Appender implements AutoCloseable {
                 budget.give(ValueGroup.roomOf(bytes));
                 (known instanceof AppendOutcome.Submitted submitted ? counterOf(submitted.outcome()) : refused)
                         .increment();
-                outcomes.execute(() -> outcome.accept(known));
+                telling.execute(() -> outcome.accept(known));
                 generation.end(1);
             };
         }, outcome);

@@ -79,11 +79,10 @@ public final class LogPages {
     }
 
     /** Does the same from where an earlier read has ended, and also says whether an erasure has come in between. */
-    public ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen,
-            LogFeed.Consumer consumer)
-            throws InterruptedException {
-        ReadStart from = new ReadStart.At(earlier.next());
-        Page page = page(null, request(earlier.log(), from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
+    public ReadResult readAfter(LogId log, LogPosition next, boolean needsWhole, @Nullable LogEnd seen,
+            LogFeed.Consumer consumer) throws InterruptedException {
+        ReadStart from = new ReadStart.At(next);
+        Page page = page(null, request(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
         return readOn(page, from, page.losses.mayPassErasure(), consumer);
     }
 
@@ -112,6 +111,16 @@ public final class LogPages {
                 mayPassErasure = true;
             }
         }
+    }
+
+    /**
+     * Returns a linearizable page with at most one append, for what its head says of erasures from an instance on.
+     *
+     * @throws Failure if no learner gives it
+     */
+    public LogPage probe(LogId log, long instance) throws InterruptedException {
+        ReadRequest read = ReadRequest.of(new ReadStart.At(LogPosition.atStartOf(instance)), log, streams);
+        return page(null, new PageRequest(read, false, 1, null), Demand.NOTHING).content;
     }
 
     /**

@@ -59,6 +59,12 @@ public final class DeepCopier {
         return Objects.requireNonNull((codec == null ? resolve(type) : codec).copy(value));
     }
 
+    /** Returns whether a value is its own copy. */
+    public boolean isImmutable(Object value) {
+        StateCodec codec = codecOf(classOf(value));
+        return codec != null && codec.stored().isImmutable();
+    }
+
     private static Class<?> classOf(Object value) {
         return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     }

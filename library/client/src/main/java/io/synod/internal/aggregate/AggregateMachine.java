@@ -1,0 +1,355 @@
+package io.synod.internal.aggregate;
+
+import io.synod.client.output.RefusalReason;
+import io.synod.internal.read.ReadResult;
+import io.synod.learner.output.Decided;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.StreamLimits;
+import io.synod.role.Deterministic;
+import io.synod.submission.outcome.AppendOutcome;
+import io.synod.submission.outcome.AppendOutcome.Obstacle;
+import io.synod.submission.outcome.ValueOutcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the steps of all commands of one client on one stream (rules T18 and T19). A command decides on the state that
+ * the command before it has left, and joins the last <em>batch</em>. Only the first batch is under way. If it fails,
+ * all later commands decide again. Each caller asks for its {@linkplain #next next step} until that is the end.
+ *
+ * @param <S> the type of the state
+ * @param <C> the type of callers
+ */
+@Deterministic
+public final class AggregateMachine<S, C> {
+
+    private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int SHARED_BYTES_MAX = 64 << 10;
+
+    /** What the caller of a command does next. Only {@link Send} binds it; it may ask again in place of another. */
+    public sealed interface Step<S> {}
+
+    /** The caller extends the client's {@link ErasureGap}, or else {@linkplain Command#readFirst reads}. */
+    public record AskErasures<S>(KeptState<S> kept) implements Step<S> {}
+
+    /**
+     * The caller reads linearizably, and answers with {@link #onRead} or {@link #forget}.
+     *
+     * @param after the state that is continued; null to fold the whole stream
+     * @param pauseNanosMax the caller first waits for a random time below this one
+     */
+    public record Read<S>(@Nullable KeptState<S> after, long pauseNanosMax, long nanos) implements Step<S> {}
+
+    /** The caller runs the function, and answers with {@link #onDecided}. */
+    public record Decide<S>(S state, long version) implements Step<S> {}
+
+    /** The caller submits the append of its batch, and passes on the {@linkplain #onOutcome outcome}. */
+    public record Send<S>(AtomicAppend append, KeptState<S> basis) implements Step<S> {}
+
+    /** The caller waits until it is {@linkplain #nextWoken woken}. */
+    public record Wait<S>() implements Step<S> {}
+
+    /** @param outcome that of the command's own values; null if its decision to write nothing stands */
+    public record End<S>(@Nullable AppendOutcome outcome) implements Step<S> {}
+
+    /** One call. */
+    public final class Command {
+
+        private final C caller;
+        private final long calledNanos;
+        private boolean prefersRead;
+        private boolean needsRead;
+        private boolean isAlone;
+        private @Nullable Batch batch;
+        private @Nullable AtomicAppend append;
+        /** The state on which the command has decided to write nothing. */
+        private @Nullable S declined;
+        private @Nullable End<S> end;
+
+        private Command(C caller, long calledNanos, boolean prefersRead) {
+            this.caller = caller;
+            this.calledNanos = calledNanos;
+            this.prefersRead = prefersRead;
+        }
+
+        /** Says that the question about erasures has got no answer. */
+        public void readFirst() {
+            needsRead = true;
+        }
+
+        /** Returns whether an attempt was refused, so that the next has nothing but the command's own values. */
+        public boolean isAlone() {
+            return isAlone;
+        }
+    }
+
+    /** The commands that share an append, and those that wait for it. The first sends it. */
+    private final class Batch {
+
+        final List<Command> commands = new ArrayList<>();
+        final List<AtomicAppend> appends = new ArrayList<>();
+        final boolean isShared;
+        S state;
+        int values;
+        long bytes;
+        boolean isSent;
+        long sentNanos;
+
+        Batch(S state, boolean isShared) {
+            this.state = state;
+            this.isShared = isShared;
+        }
+
+        /** A repeat under a key succeeds without writing, so only a read tells the state after it. */
+        boolean hidesState() {
+            return values == 0 || appends.getFirst().hasKey();
+        }
+    }
+
+    private final String stream;
+    private final ArrayDeque<Batch> batches = new ArrayDeque<>(1);
+    private final ArrayDeque<C> woken = new ArrayDeque<>(1);
+    private @Nullable KeptState<S> kept;
+    private boolean isStale;
+    /** Changes whenever the next command must decide on another state. */
+    private long version;
+    private int conflicts;
+
+    public AggregateMachine(String stream) {
+        this.stream = stream;
+    }
+
+    /** @param prefersRead whether the kept state is likely to be of no use without a read */
+    public Command call(C caller, boolean prefersRead, long nowNanos) {
+        return new Command(caller, nowNanos, prefersRead);
+    }
+
+    /** @param gap null if the client knows none */
+    @SuppressWarnings("ReferenceEquality") // a read that finds nothing new keeps the state's object
+    public Step<S> next(Command command, @Nullable ErasureGap gap, long nowNanos) {
+        if (command.end != null) {
+            return command.end;
+        }
+        if (command.batch != null) {
+            return sendOrWait(command, command.batch, nowNanos);
+        }
+        KeptState<S> known = kept == null || gap == null ? kept : kept.checkedBy(gap);
+        kept = known;
+        if (known == null || isStale
+                || command.prefersRead && batches.isEmpty() && known.mayMissValueBefore(command.calledNanos)) {
+            return read(nowNanos);
+        }
+        if (known.mayMissErasureBefore(command.calledNanos)) {
+            boolean hasAsked = command.needsRead || gap != null && gap.askedNanos() - command.calledNanos > 0;
+            return hasAsked || known.checked() == 0 ? read(nowNanos) : new AskErasures<>(known);
+        }
+        if (batches.isEmpty() && command.declined == known.state()) {
+            return new End<>(null);
+        }
+        return decideOrWait(command, known);
+    }
+
+    private Step<S> decideOrWait(Command command, KeptState<S> known) {
+        Batch last = batches.peekLast();
+        if (last != null && last.hidesState()) {
+            command.declined = null;
+            join(command, last);
+            return new Wait<>();
+        }
+        return new Decide<>(last == null ? known.state() : last.state, version);
+    }
+
+    /** Writers that collide twice in a row must get out of step. */
+    private Step<S> read(long nowNanos) {
+        long pauseNanos = conflicts < 2 || !isStale ? 0 : PAUSE_NANOS_MIN << Math.min(conflicts - 2, Byte.SIZE);
+        return new Read<>(kept == null || kept.checked() == 0 ? null : kept, Math.min(pauseNanos, PAUSE_NANOS_MAX),
+                nowNanos);
+    }
+
+    private Step<S> sendOrWait(Command command, Batch batch, long nowNanos) {
+        if (batch.isSent || !batch.equals(batches.peek()) || !command.equals(batch.commands.getFirst())) {
+            return new Wait<>();
+        }
+        KeptState<S> basis = Objects.requireNonNull(kept);
+        batch.isSent = true;
+        batch.sentNanos = nowNanos;
+        AtomicAppend all = AtomicAppend.joined(batch.appends);
+        List<AtomicAppend.Condition> conditions = new ArrayList<>(all.conditions());
+        conditions.add(new AtomicAppend.Condition(stream, basis.next()));
+        return new Send<>(all.withConditions(conditions), basis);
+    }
+
+    /** Takes the state after the values that a read has found from {@link KeptState#next} on. */
+    public void onRead(Read<S> read, S state, ReadResult end, long nowNanos) {
+        forget(nowNanos);
+        if (read.after == null || !end.mayPassErasure() && end.log().equals(read.after.log())) {
+            kept = new KeptState<>(state, end.log(), end.next(), end.mayPassErasure() ? 0 : end.next().instance(),
+                    read.nanos, read.nanos);
+        }
+    }
+
+    /** Drops the kept state, as when no learner continues it. */
+    public void forget(long nowNanos) {
+        kept = null;
+        isStale = false;
+        dropBatches(nowNanos);
+    }
+
+    /** A batch that is under way still gets its outcome, but no later one rests on it. */
+    private void dropBatches(long nowNanos) {
+        version++;
+        for (Batch batch = batches.poll(); batch != null; batch = batches.poll()) {
+            if (!batch.isSent) {
+                batch.commands.forEach(command -> release(command, retry(command, null, nowNanos)));
+            }
+        }
+    }
+
+    /**
+     * Takes what the function has decided.
+     *
+     * @param append without the stream's condition; null if the function writes nothing, or has thrown
+     * @param after the state after the append
+     */
+    public void onDecided(Command command, Decide<S> step, @Nullable AtomicAppend append, S after, long nowNanos) {
+        command.declined = append == null ? step.state : null;
+        command.prefersRead |= append == null;
+        if (step.version != version) {
+            command.end = retry(command, null, nowNanos);
+        } else if (append != null) {
+            add(command, append, after);
+        } else if (!batches.isEmpty()) {
+            join(command, batches.getLast());
+        }
+    }
+
+    private void add(Command command, AtomicAppend append, S after) {
+        boolean isShared =
+                !command.isAlone && !append.hasKey() && append.moves().isEmpty() && append.conditions().isEmpty();
+        long bytes = 0;
+        for (Bytes value : append.values()) {
+            bytes += value.length();
+        }
+        Batch batch = batches.peekLast();
+        if (batch == null || batch.isSent || !isShared || !batch.isShared || batch.bytes + bytes > SHARED_BYTES_MAX
+                || batch.values + append.values().size() > StreamLimits.VALUES_AN_APPEND_MAX) {
+            batch = new Batch(after, isShared);
+            batches.add(batch);
+        }
+        batch.appends.add(append);
+        batch.values += append.values().size();
+        batch.bytes += bytes;
+        batch.state = after;
+        version++;
+        join(command, batch);
+        command.append = append;
+    }
+
+    private void join(Command command, Batch batch) {
+        batch.commands.add(command);
+        command.batch = batch;
+        command.append = null;
+    }
+
+    /** Takes the outcome of the append that a command's caller has sent. */
+    public void onOutcome(Command sender, AppendOutcome outcome, long nowNanos) {
+        Batch batch = Objects.requireNonNull(sender.batch);
+        ValueOutcome.Decided at = outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided made) ? made : null;
+        conflicts = isConflict(outcome) ? conflicts + 1 : 0;
+        if (batches.remove(batch)) {
+            advance(batch, at, nowNanos);
+        }
+        int index = 0;
+        for (Command command : batch.commands) {
+            AtomicAppend own = command.append;
+            if (own == null) {
+                boolean stands = command.declined != null && !leavesOpen(batch, at, command);
+                release(command, stands ? new End<>(null) : retry(command, null, nowNanos));
+            } else {
+                release(command, at == null ? afterFailure(command, batch, outcome, nowNanos)
+                        : new End<>(new AppendOutcome.Submitted(at.further(index))));
+                index += own.values().size();
+            }
+        }
+    }
+
+    /** Another client's value may follow an append that was sent before the call, and precede the call. */
+    private boolean leavesOpen(Batch batch, ValueOutcome.@Nullable Decided at, Command declining) {
+        return at == null || batch.sentNanos - declining.calledNanos <= 0;
+    }
+
+    private void advance(Batch batch, ValueOutcome.@Nullable Decided at, long nowNanos) {
+        KeptState<S> before = Objects.requireNonNull(kept);
+        if (at == null || at.index() < 0 || batch.hidesState() || !at.log().equals(before.log())) {
+            isStale = true;
+            dropBatches(nowNanos);
+            return;
+        }
+        kept = new KeptState<>(batch.state, at.log(), new LogPosition(at.instance(), at.index() + batch.values),
+                before.checked(), before.checkedNanos(), batch.sentNanos);
+        if (!batches.isEmpty()) {
+            woken.add(batches.getFirst().commands.getFirst().caller);
+        }
+    }
+
+    private boolean isConflict(AppendOutcome outcome) {
+        return outcome instanceof AppendOutcome.Conflicting conflicting
+                && conflicting.conflicts().stream().anyMatch(one -> !one.isOfConsumer() && one.name().equals(stream));
+    }
+
+    private @Nullable End<S> afterFailure(Command command, Batch batch, AppendOutcome outcome, long nowNanos) {
+        AtomicAppend own = Objects.requireNonNull(command.append);
+        boolean isGone = outcome instanceof AppendOutcome.Impossible why && (why.obstacle() == Obstacle.GONE
+                || why.obstacle() == Obstacle.OTHER_LOG) && own.conditions().isEmpty() && own.moves().isEmpty();
+        if (isGone || isConflict(outcome)) {
+            return retry(command, outcome, nowNanos);
+        }
+        RefusalReason refusal =
+                outcome instanceof AppendOutcome.Submitted(ValueOutcome.Refused refused) ? refused.reason() : null;
+        boolean isUnknown = refusal == null && outcome instanceof AppendOutcome.Submitted;
+        // Another command's values, or a trace, may be the cause of a refusal.
+        if (isUnknown || command.isAlone || batch.appends.size() == 1 && refusal != RefusalReason.TOO_LARGE) {
+            return new End<>(outcome);
+        }
+        command.isAlone = true;
+        return retry(command, outcome, nowNanos);
+    }
+
+    /** Returns null if the command has time left to decide again. */
+    private @Nullable End<S> retry(Command command, @Nullable AppendOutcome why, long nowNanos) {
+        if (nowNanos - command.calledNanos <= RETRY_NANOS_MAX) {
+            return null;
+        }
+        return new End<>(why != null ? why : new AppendOutcome.Impossible(Obstacle.UNAVAILABLE,
+                "the state of '" + stream + "' has changed under each decision for 30 s; nothing is written"));
+    }
+
+    private void release(Command command, @Nullable End<S> end) {
+        command.batch = null;
+        command.end = end;
+        woken.add(command.caller);
+    }
+
+    /** Says that a caller takes no more steps, and returns whether its values may be in the log. */
+    public boolean abandon(Command command, long nowNanos) {
+        if (command.append != null && command.batch != null && !command.batch.isSent) {
+            isStale = true;
+            dropBatches(nowNanos);
+            return false;
+        }
+        return command.append != null && (command.batch != null || command.end != null);
+    }
+
+    /** Removes and returns a caller whose next step has changed; null if there is none. */
+    public @Nullable C nextWoken() {
+        return woken.poll();
+    }
+}

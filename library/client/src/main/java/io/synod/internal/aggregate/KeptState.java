@@ -1,0 +1,36 @@
+package io.synod.internal.aggregate;
+
+import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
+import io.synod.role.Deterministic;
+
+/**
+ * The state of a stream before a position. Nobody changes the state's object.
+ *
+ * @param checked the state reflects all erasures before this instance; 0 if that is not known
+ * @param checkedNanos it reflects all erasures that were delivered anywhere before this time
+ * @param currentNanos it reflects all values that were delivered anywhere before this time
+ */
+@Deterministic
+public record KeptState<S>(S state, LogId log, LogPosition next, long checked, long checkedNanos, long currentNanos) {
+
+    /** Returns where a read must begin to meet every value and every erasure that the state may lack. */
+    public LogPosition readFrom() {
+        return checked <= next.instance() ? LogPosition.atStartOf(checked) : next;
+    }
+
+    boolean mayMissErasureBefore(long nanos) {
+        return checkedNanos - nanos <= 0;
+    }
+
+    boolean mayMissValueBefore(long nanos) {
+        return currentNanos - nanos <= 0;
+    }
+
+    /** Returns this state, checked as far as a gap shows that no erasure has followed it. */
+    KeptState<S> checkedBy(ErasureGap gap) {
+        return gap.log().equals(log) && gap.from() <= checked && gap.askedNanos() - checkedNanos > 0
+                ? new KeptState<>(state, log, next, Math.max(checked, gap.end()), gap.askedNanos(), currentNanos)
+                : this;
+    }
+}
