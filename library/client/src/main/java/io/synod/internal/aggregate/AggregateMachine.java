@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the steps of all commands of one client on one stream (rules T18 and T19). A command decides on the state that
- * the command before it has left, and joins the last <em>batch</em>. Only the first batch is under way. If it fails,
- * all later commands decide again. Each caller asks for its {@linkplain #next next step} until that is the end.
+ * Decides the steps of all commands of one client on one stream (rules T18 and T19). A command decides on the state
+ * that the command before it has left, and joins the last <em>batch</em>. Only the first batch is under way. If it
+ * fails, all later commands decide again. Each caller asks for its {@linkplain #next next step} until that is the end.
  *
  * @param <S> the type of the state
  * @param <C> the type of callers
