@@ -2,18 +2,20 @@ package bookings;
 
 import bookings.Event.Booked;
 import bookings.Event.Cancelled;
+import io.synod.Aggregate;
 import io.synod.Append;
 import io.synod.History;
 import io.synod.Log;
 import io.synod.Position;
+import io.synod.StreamEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Books seats. It keeps nothing: each call reads the streams of its seats, decides, and appends its events on the
- * condition that those streams are unchanged. So any number of processes may sell the same seats. A call may be
- * repeated after an unknown outcome. Thread-safe.
+ * Books seats. Each call decides on the streams of its seats, and appends its events on the condition that those
+ * streams are unchanged. So any number of processes may sell the same seats. A call may be repeated after an unknown
+ * outcome. Thread-safe.
  */
 final class BoxOffice {
 
@@ -21,9 +23,34 @@ final class BoxOffice {
     static final int SEATS_MAX = 16;
 
     private final Log<Event> log;
+    private final Aggregate<Seat, Event> singleSeats;
 
     BoxOffice(Log<Event> log) {
         this.log = log;
+        this.singleSeats = log.aggregate(Seat.free(false), Seat::after).ifErased(Seat.free(true));
+    }
+
+    /** @param hasErased the erasure of a guest also takes the guest's bookings out of the streams of their seats */
+    private record Seat(Optional<Booked> booking, boolean hasErased) {
+
+        static Seat free(boolean hasErased) {
+            return new Seat(Optional.empty(), hasErased);
+        }
+
+        Seat after(Event event) {
+            return event instanceof Booked booked ? new Seat(Optional.of(booked), hasErased) : free(hasErased);
+        }
+
+        /** Returns the guest's booking, or nothing if the seat is free. */
+        Optional<Booked> bookingOf(String guest) {
+            if (booking.isPresent() && !booking.get().guest().equals(guest)) {
+                throw new TakenException(booking.get());
+            }
+            if (booking.isEmpty() && hasErased) {
+                throw new TakenException("a seat has an erased event, so it may belong to another guest");
+            }
+            return booking;
+        }
     }
 
     /** Another guest has a seat. */
@@ -54,10 +81,15 @@ final class BoxOffice {
         }
         String ofGuest = Streams.guest(guest);
         String[] streams = seats.stream().map(seat -> Streams.seat(show, seat)).toArray(String[]::new);
+        if (streams.length == 1) {
+            return singleSeats.update(streams[0], seat -> seat.bookingOf(guest).isPresent() ? Append.empty()
+                    : Append.of(new Booked(show, seats.first(), guest, cents)).to(streams[0], ofGuest));
+        }
+        // An aggregate has one stream, so a decision on several reads them.
         return log.streamNamed(streams).update(history -> {
             Append<Event> append = Append.empty();
             for (int seat : seats) {
-                if (bookingOf(history, seat, guest).isEmpty()) {
+                if (seatIn(history, Streams.seat(show, seat)).bookingOf(guest).isEmpty()) {
                     append = append.and(new Booked(show, seat, guest, cents)).to(Streams.seat(show, seat), ofGuest);
                 }
             }
@@ -73,7 +105,7 @@ final class BoxOffice {
      */
     Optional<Position> cancel(String show, int seat, String guest) {
         String stream = Streams.seat(show, seat);
-        return log.streamNamed(stream).update(history -> bookingOf(history, seat, guest)
+        return singleSeats.update(stream, state -> state.bookingOf(guest)
                 .map(booking -> Append.<Event>of(new Cancelled(show, seat, guest, booking.cents()))
                         .to(stream, Streams.guest(guest)))
                 .orElseGet(Append::empty));
@@ -88,23 +120,11 @@ final class BoxOffice {
         return history.values();
     }
 
-    /** Replays the events of a seat. Returns the guest's booking of it, or nothing if it is free. */
-    private static Optional<Booked> bookingOf(History<Event> history, int seat, String guest) {
-        Optional<Booked> booking = Optional.empty();
-        for (Event event : history.values()) {
-            if (event instanceof Booked booked && booked.seat() == seat) {
-                booking = Optional.of(booked);
-            } else if (event instanceof Cancelled cancelled && cancelled.seat() == seat) {
-                booking = Optional.empty();
-            }
+    private static Seat seatIn(History<Event> history, String stream) {
+        Seat seat = Seat.free(history.hasErased());
+        for (StreamEntry<Event> entry : history.entries()) {
+            seat = entry.streams().contains(stream) ? seat.after(entry.value()) : seat;
         }
-        if (booking.isPresent() && !booking.get().guest().equals(guest)) {
-            throw new TakenException(booking.get());
-        }
-        if (booking.isEmpty() && history.hasErased()) {
-            // The erasure of a guest also takes the guest's bookings out of the streams of their seats.
-            throw new TakenException("a seat has an erased event, so it may belong to another guest");
-        }
-        return booking;
+        return seat;
     }
 }

@@ -52,6 +52,16 @@ class GuideIT {
     }
 
     @Test
+    void itsAggregateDecidesOnTheEventsOfEarlierRuns(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("Ledger.java"), program().replaceFirst("System.out.println.*",
+                Matcher.quoteReplacement(inGuide("(var wallets.*?)```"))));
+        for (String cents : List.of("500\n", "200\n")) {
+            assertThat(run(directory, Program.java21(GuideIT.class), "-cp", Program.libraries() + "/*", "Ledger.java"))
+                    .isEqualTo(cents);
+        }
+    }
+
+    @Test
     void theExamplesOfTheReadmeRun(@TempDir Path directory) throws Exception {
         List<String> examples = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Synod.root().resolve("README.md"))).results().map(block -> block.group(1))
