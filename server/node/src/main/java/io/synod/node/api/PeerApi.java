@@ -138,7 +138,8 @@ final class PeerApi {
                 .handledBy(served -> {
                     BinaryPages pages = new BinaryPages(served.learner().log(), checks(served));
                     return held(served, request -> pages
-                            .page(ReadParameters.page(request.query()), request.exchange().readIndex() != null)
+                            .page(ReadParameters.page(request.query(), path.equals(PageRequest.LOCAL_PATH)),
+                                    request.exchange().readIndex() != null)
                             .toBytes());
                 });
     }

@@ -90,10 +90,12 @@ public final class ReadParameters {
         return start;
     }
 
-    /** Reads the query of a binary page. A caller that names no log as {@code seenIn} has seen nothing. */
-    public static PageRequest page(Map<String, String[]> query) {
-        ReadParameters given = new ReadParameters(query, "from", "limit", "stream", "order", "log", "seen", "seenIn",
-                "consumer", "epoch");
+    /** Reads the query of a binary page. Only that of a local page may say what the caller has seen. */
+    public static PageRequest page(Map<String, String[]> query, boolean isLocal) {
+        ReadParameters given = !isLocal
+                ? new ReadParameters(query, "from", "limit", "stream", "order", "log", "consumer", "epoch")
+                : new ReadParameters(query, "from", "limit", "stream", "order", "log", "seen", "seenIn", "consumer",
+                        "epoch");
         String seenIn = given.text("seenIn");
         StreamErasures.requireLogId("seenIn", seenIn);
         boolean isNewestFirst = given.isNewestFirst();
