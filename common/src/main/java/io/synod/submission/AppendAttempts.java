@@ -1,7 +1,6 @@
 package io.synod.submission;
 
 import io.synod.client.output.RefusalReason;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
@@ -28,12 +27,6 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 final class AppendAttempts {
 
-    /** The memory that all refused appends may take up while learners are asked why they were refused. */
-    private static final long EXPLAINING_BYTES_MAX = 64 << 20;
-
-    /** The memory that the question about one refused append takes up, in addition to the append's values. */
-    private static final int EXPLAINING_OVERHEAD_BYTES = 16 << 10;
-
     /**
      * One submission of an append.
      *
@@ -44,21 +37,20 @@ final class AppendAttempts {
 
     private final Producer client;
     private final OutstandingCalls calls;
-    private final LearnerQuestions questions;
+    private final RefusedAppends refused;
     private final SubmissionRules rules;
     private final LongSupplier nowNanos;
     private final Consumer<SubmissionEffect> effects;
-    private long explainingBytes;
 
     /** @param nowNanos gives the time of the input that the machine is handling */
     AppendAttempts(Producer client, OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules,
             LongSupplier nowNanos, Consumer<SubmissionEffect> effects) {
         this.client = client;
         this.calls = calls;
-        this.questions = questions;
         this.rules = rules;
         this.nowNanos = nowNanos;
         this.effects = effects;
+        this.refused = new RefusedAppends(questions, nowNanos, this::onExplained);
     }
 
     void submit(Attempt attempt) {
@@ -75,7 +67,7 @@ final class AppendAttempts {
         } else if (attempt.conflict != null) {
             end(attempt, attempt.conflict);
         } else {
-            explain(attempt);
+            refused.add(attempt);
         }
     }
 
@@ -83,25 +75,18 @@ final class AppendAttempts {
         effects.accept(new SubmissionEffect.AppendEnded(attempt.caller, outcome));
     }
 
-    /** Asks the learners why an append was refused. */
-    private void explain(Attempt attempt) {
-        AtomicAppend append = attempt.encoded.append();
-        long bytes = append.values().stream().mapToLong(Bytes::length).sum() + EXPLAINING_OVERHEAD_BYTES;
-        if (explainingBytes + bytes > EXPLAINING_BYTES_MAX) {
-            end(attempt, new Impossible(Obstacle.UNAVAILABLE,
-                    "the append was refused, and too many others wait for a learner to say why"));
-            return;
+    /** Ends the appends that wait for a learner, because no more answers will be handed in. */
+    void failAll(LearnerAnswer.Denied why) {
+        refused.failAll(why);
+    }
+
+    private void onExplained(Attempt attempt, LearnerAnswer.Conclusive answer) {
+        switch (answer) {
+            case LearnerAnswer.Found found -> onFindings(attempt, found.findings());
+            case LearnerAnswer.Denied denied -> end(attempt, denied.outcome());
+            case LearnerAnswer.Thrown thrown -> end(attempt, new Impossible(Obstacle.UNAVAILABLE,
+                    "the append was refused, and why is not known: " + thrown.exception()));
         }
-        explainingBytes += bytes;
-        questions.check(attempt.encoded.log(), append, answer -> {
-            explainingBytes -= bytes;
-            switch (answer) {
-                case LearnerAnswer.Found found -> onFindings(attempt, found.findings());
-                case LearnerAnswer.Denied denied -> end(attempt, denied.outcome());
-                case LearnerAnswer.Thrown thrown -> end(attempt, new Impossible(Obstacle.UNAVAILABLE,
-                        "the append was refused, and why is not known: " + thrown.exception()));
-            }
-        });
     }
 
     private void onFindings(Attempt attempt, AppendFindings findings) {

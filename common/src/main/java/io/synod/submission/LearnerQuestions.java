@@ -256,7 +256,7 @@ final class LearnerQuestions {
     private final class CheckLookup extends Lookup {
         private final LogId log;
         private final AtomicAppend append;
-        /** The last answer of a learner that no longer retains the position of a condition. */
+        /** The answer with the fewest positions that are no longer retained, among those that have any. */
         private LearnerAnswer.@Nullable Found lacking;
         private String silent = "there is none";
 
@@ -287,12 +287,16 @@ final class LearnerQuestions {
             if (findings.conditions().size() != append.conditions().size()
                     || findings.consumers().size() != append.moves().size()) {
                 silent = question.learner + ": its answer does not fit the question";
-            } else if (findings.conditions().stream().anyMatch(rules::isGone)) {
-                lacking = found;
+            } else if (goneIn(found) > 0) {
+                lacking = lacking != null && goneIn(lacking) < goneIn(found) ? lacking : found;
             } else {
                 policy.onAnswered(nowNanos.getAsLong() - question.askedNanos);
                 end(found);
             }
+        }
+
+        private long goneIn(LearnerAnswer.Found found) {
+            return found.findings().conditions().stream().filter(rules::isGone).count();
         }
 
         @Override

@@ -241,7 +241,10 @@ public final class SubmissionMachine {
      */
     public void onNodeEnded(String why) {
         calls.endAll(new ValueOutcome.NodeFailed(why));
-        questions.failAll(new LearnerAnswer.Denied(AppendOutcome.Obstacle.UNAVAILABLE, notRunning(why)));
+        LearnerAnswer.Denied denied = new LearnerAnswer.Denied(AppendOutcome.Obstacle.UNAVAILABLE, notRunning(why));
+        // The appends end first, or each question that fails would make room for a new one.
+        appends.failAll(denied);
+        questions.failAll(denied);
     }
 
     static String notRunning(String why) {

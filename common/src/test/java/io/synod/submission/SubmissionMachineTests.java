@@ -39,9 +39,13 @@ import io.synod.submission.outcome.LearnerAnswer;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +70,9 @@ class SubmissionMachineTests {
         private LogPosition consumer = LogPosition.NOWHERE;
         private int consumerCount;
         private int levelsAsked;
+        private int checksAsked;
+        /** The streams whose finding is not {@link #kind}. */
+        private final Map<String, Kind> kinds = new HashMap<>();
         private long next = Long.MAX_VALUE;
 
         @Override
@@ -83,6 +90,12 @@ class SubmissionMachineTests {
             }
             if (append.positionBeyond(next) != null) {
                 throw new ImpossibleException(Obstacle.BEYOND_THE_END, "beyond the end");
+            }
+            checksAsked++;
+            if (append.moves().isEmpty()) {
+                assertThat(AtomicAppend.read(append.toBytes())).isNotNull();
+                return new AppendFindings(LOG, append.conditions().stream()
+                        .map(one -> new Finding(kinds.getOrDefault(one.stream(), kind), LATER)).toList(), List.of(), 0);
             }
             return new AppendFindings(LOG, List.of(new Finding(kind, LATER)), List.of(consumer), consumerCount);
         }
@@ -299,19 +312,79 @@ class SubmissionMachineTests {
                 new Answered("validating", denied));
     }
 
-    @Test
-    void onlySoManyRefusedAppendsWaitForALearner() {
-        int fitting = (64 << 20) / ((16 << 10) + append(null).append().values().getFirst().length());
-        for (int i = 1; i <= fitting + 1; i++) {
-            machine.append(i, append(null), nowNanos);
+    /** Has appends refused, whose callers are numbered from 1. */
+    private void refuse(int count, IntFunction<EncodedAppend> appends) {
+        for (int i = 1; i <= count; i++) {
+            machine.append(i, appends.apply(i), nowNanos);
             give(i, CONFLICT);
         }
-        learner.kind = Kind.CHANGED;
-        List<SubmissionEffect> told = effectsAfterAnswers();
-        assertThat(told.getFirst()).isEqualTo(new AppendEnded(fitting + 1, new AppendOutcome.Impossible(
-                Obstacle.UNAVAILABLE, "the append was refused, and too many others wait for a learner to say why")));
-        assertThat(told.getLast()).isEqualTo(new AppendEnded(fitting, CHANGED));
-        assertThat(submit(null, CONFLICT)).isEqualTo(CHANGED);
+    }
+
+    private static EncodedAppend ifUnchanged(String... streams) {
+        return EncodedAppend.of(AtomicAppend.of(false, List.of(new AtomicAppend.Value(Labels.NONE, KEY)), List.of(),
+                Stream.of(streams).map(stream -> new Condition(stream, READ)).toList()), null, LOG);
+    }
+
+    @Test
+    void t6ABurstOfTrueConditionsIsSubmittedAgainAfterFewQuestions() {
+        refuse(10_000, i -> ifUnchanged("s" + i));
+        assertThat(effectsAfterAnswers()).isEmpty();
+        assertThat(taken()).isEqualTo(20_000);
+        assertThat(learner.checksAsked).isEqualTo(RefusedAppends.QUESTIONS_MAX + 100);
+    }
+
+    @Test
+    void t6EachAppendOfASharedQuestionGetsItsOwnFindings() {
+        learner.kinds.put("s", Kind.CHANGED);
+        refuse(300, i -> i == 200 ? ifUnchanged("a", "s") : ifUnchanged("a", "b", "c"));
+        assertThat(effectsAfterAnswers()).containsExactly(new AppendEnded(200, CHANGED));
+        assertThat(taken()).isEqualTo(599);
+    }
+
+    @Test
+    void t6AnAppendWithAMoveSharesNoQuestion() {
+        learner.consumer = LATER;
+        refuse(300, i -> i == 200 ? append(null) : ifUnchanged("a"));
+        assertThat(effectsAfterAnswers()).containsExactly(new AppendEnded(200,
+                new AppendOutcome.Conflicting(LOG, List.of(new Conflict(true, "c", LogPosition.NOWHERE, LATER)))));
+    }
+
+    @Test
+    void t6AnAppendThatFailsASharedQuestionFailsNoOther() {
+        learner.next = READ.instance();
+        refuse(300, i -> ifUnchanged("a").withConditions(List.of(new Condition("a", i == 200 ? LATER : READ)), LOG));
+        assertThat(effectsAfterAnswers()).containsExactly(
+                new AppendEnded(200, new AppendOutcome.Impossible(Obstacle.BEYOND_THE_END, "beyond the end")));
+        assertThat(taken()).isEqualTo(599);
+    }
+
+    @Test
+    void t6TheLearnerThatRetainsMostAnswersASharedQuestion() {
+        learners.add(new FakeLearner());
+        learners.getLast().kind = Kind.GONE;
+        learner.kinds.put("old", Kind.GONE);
+        refuse(2_000, i -> ifUnchanged(i % 50 == 0 ? "old" : "new"));
+        assertThat(effectsAfterAnswers()).hasSize(40);
+    }
+
+    @Test
+    void refusedAppendsDoNotPileUpBehindALearnerThatHangs() {
+        refuse(300, _ -> ifUnchanged("s"));
+        assertThat(effects()).hasSize(RefusedAppends.QUESTIONS_MAX).hasOnlyElementsOfType(Ask.class);
+        nowNanos += DEADLINE_NANOS + 1;
+        machine.append("late", ifUnchanged("s"), nowNanos);
+        give(301, CONFLICT);
+        assertThat(effects()).hasSize(300 - RefusedAppends.QUESTIONS_MAX).hasOnlyElementsOfType(AppendEnded.class);
+        machine.onNodeEnded("why");
+        assertThat(effects()).hasSize(RefusedAppends.QUESTIONS_MAX + 1).hasOnlyElementsOfType(AppendEnded.class);
+    }
+
+    @Test
+    void aBurstEndsWhenNoLearnerIsLeft() {
+        refuse(10_000, _ -> ifUnchanged("s"));
+        learner.isSilent = true;
+        learners.clear();
+        assertThat(effectsAfterAnswers()).hasSize(10_000).hasOnlyElementsOfType(AppendEnded.class);
     }
 
     @Test
