@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Uses a store, and checks each answer against what the store has acknowledged. An event begins with the length of the
@@ -69,6 +70,14 @@ final class CheckedStore {
         filledPrefixes.add(prefix);
     }
 
+    /** Appends to a stream until it has a length. No call may be under way. */
+    void lengthen(String stream, int length) throws SQLException {
+        List<EventStore.Event> events = IntStream.range(acknowledged(stream), length)
+                .mapToObj(version -> new EventStore.Event(stream, version, event(version, EVENT))).toList();
+        store.load(events, LARGE_BATCH_MAX);
+        events.forEach(_ -> acknowledge(stream));
+    }
+
     private int acknowledged(String stream) {
         return (filledPrefixes.contains(stream.substring(0, stream.indexOf('-') + 1)) ? EVENTS_A_STREAM : 0)
                 + appended.getOrDefault(stream, 0);
@@ -118,6 +127,20 @@ final class CheckedStore {
         return next.version;
     }
 
+    /** Runs a command through an application of this store, and returns the state on which the command has won. */
+    int command(Aggregates application, int caller, String stream) throws SQLException, InterruptedException {
+        NextEvent next = new NextEvent(stream);
+        application.run(caller, stream, next::after);
+        next.end(true);
+        return next.version;
+    }
+
+    /** The {@link Aggregates.Fold} of this store's applications. */
+    int fold(int length, byte[] event) {
+        requireInPlace("an aggregate", length, event);
+        return length + 1;
+    }
+
     /** The decision of one call. Only its last history must be fresh. */
     private final class NextEvent implements EventStore.Decision {
         private final String stream;
@@ -131,7 +154,11 @@ final class CheckedStore {
 
         @Override
         public byte[] decide(List<byte[]> history) {
-            version = checkedLength(stream, history);
+            return after(checkedLength(stream, history));
+        }
+
+        byte[] after(int length) {
+            version = length;
             return event(version, EVENT).array();
         }
 

@@ -20,9 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** {@code tools/benchmarks/run events}. */
 @Command(name = "events", description = {
-        "Compares Synod with PostgreSQL as an event store: reads of streams, decisions on them, and replays.",
+        "Compares Synod with PostgreSQL as an event store: reads of streams, decisions, replays, and aggregates.",
         "Three durable replicas with the JVM options of production take turns with a primary and two standbys. "
-                + "PostgreSQL must be installed. The usual run takes about 6 minutes."
+                + "PostgreSQL must be installed. The usual run takes about 8 minutes."
 })
 public final class EventsBenchmark extends ClusterBenchmark {
 
@@ -42,7 +42,8 @@ public final class EventsBenchmark extends ClusterBenchmark {
             description = "How often each system is measured in each row. Default: ${DEFAULT-VALUE}.")
     private int turns = 3;
 
-    @Option(names = "--seconds", paramLabel = "TIME", description = "How long a turn lasts. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", paramLabel = "TIME",
+            description = "How long a turn lasts; half of that for aggregates. Default: ${DEFAULT-VALUE}.")
     private Span time = Span.seconds(3);
 
     @Option(names = "--warmup", paramLabel = "TIME",
@@ -50,8 +51,8 @@ public final class EventsBenchmark extends ClusterBenchmark {
                     + " Default: ${DEFAULT-VALUE}.")
     private Span warmup = Span.seconds(60);
 
-    @Option(names = "--transport", paramLabel = "udp|url", description = "How the library connects. Default: udp.")
-    private Transport transport = Transport.UDP;
+    @Option(names = "--transport", paramLabel = "udp|url", description = "How the library connects. Default: url.")
+    private Transport transport = Transport.URL;
 
     @Option(names = "--streams", paramLabel = "N",
             description = "How many streams of ten events the log begins with. Default: ${DEFAULT-VALUE}.")
@@ -110,9 +111,7 @@ public final class EventsBenchmark extends ClusterBenchmark {
             }
             client.requireNoFailure();
         } finally {
-            if (!client.output().isEmpty()) {
-                System.out.print(TrialPair.HEADING + client.output());
-            }
+            System.out.print(client.output());
         }
     }
 }

@@ -31,16 +31,23 @@ public final class EventsClient {
     record Servers(String address, String directory) {}
 
     record Plan(Servers synod, Servers postgres, List<Row> rows, int turns, Span time, Span warmup, int streams,
-            int largeStreams) {}
+            int largeStreams) {
+
+        Synod connect() {
+            return synod.address.contains("://") ? Synod.connect(synod.address) : Synod.connect(Path.of(synod.address));
+        }
+    }
+
+    /** Of PostgreSQL, only the driver has code to compile. */
+    static final double POSTGRES_WARMUP_SHARE = 1 / 6.0;
 
     private static final String ACCOUNT = "account-";
     private static final String ARCHIVE = "archive-";
     private static final String REPLAYED = ACCOUNT + "1";
-    private static final int HOT_EVENTS = 20;
     private static final int WARMUP_STREAMS = 500;
     private static final int WARMUP_ROUNDS = 3;
-    /** Of PostgreSQL, only the driver has code to compile. */
-    private static final double POSTGRES_WARMUP_SHARE = 1 / 6.0;
+    /** After other rows, only the code of aggregates is left to compile. */
+    private static final double AGGREGATES_WARMUP_SHARE = 1 / 4.0;
     /** Reads fill the page cache again, so a cold trial ends while most of the log is still on disk only. */
     private static final int COLD_READS = 300;
 
@@ -62,10 +69,9 @@ public final class EventsClient {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Plan plan = JsonMapper.shared().readValue(
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine(), Plan.class);
-        String cluster = plan.synod.address;
-        try (Synod connection = cluster.contains("://") ? Synod.connect(cluster) : Synod.connect(Path.of(cluster));
+        try (Synod connection = plan.connect();
                 PostgresStore database = new PostgresStore(plan.postgres.address)) {
-            new EventsClient(plan, connection, database).run();
+            new EventsClient(plan, connection, database).run(connection);
         } catch (IOException | SQLException | RuntimeException e) {
             e.printStackTrace();
             // The benchmark's own error repeats the last lines.
@@ -74,13 +80,27 @@ public final class EventsClient {
         }
     }
 
-    private void run() throws IOException, SQLException, InterruptedException {
+    private void run(Synod connection) throws IOException, SQLException, InterruptedException {
+        List<Row> ofAggregates = plan.rows.stream().filter(Row::isOfAggregates).toList();
+        List<Row> others = plan.rows.stream().filter(row -> !row.isOfAggregates()).toList();
+        if (!others.isEmpty()) {
+            measureAll(others);
+        }
+        if (!ofAggregates.isEmpty()) {
+            System.out.print(others.isEmpty() ? "" : "\n");
+            new AggregateRows(plan, connection, database, this::progress).measure(ofAggregates,
+                    plan.warmup.times(others.isEmpty() ? 1 : AGGREGATES_WARMUP_SHARE));
+        }
+    }
+
+    private void measureAll(List<Row> rows) throws IOException, SQLException, InterruptedException {
         fill(ACCOUNT, plan.streams, false);
         if (plan.warmup.millis() > 0) {
-            warmUp();
+            warmUp(rows);
         }
+        System.out.print(TrialPair.HEADING);
         boolean isLarge = false;
-        for (Row row : plan.rows) {
+        for (Row row : rows) {
             if (row.streams == Row.Streams.ARCHIVE && !isLarge) {
                 isLarge = true;
                 fill(ARCHIVE, plan.largeStreams, true);
@@ -101,11 +121,11 @@ public final class EventsClient {
     }
 
     /** Runs the operations of all rows, but writes only to streams that no row reads. */
-    private void warmUp() throws SQLException, InterruptedException {
+    private void warmUp(List<Row> rows) throws SQLException, InterruptedException {
         progress("warming up");
-        Span each = plan.warmup.times(1.0 / WARMUP_ROUNDS / plan.rows.size());
+        Span each = plan.warmup.times(1.0 / WARMUP_ROUNDS / rows.size());
         for (int round = 0; round < WARMUP_ROUNDS; round++) {
-            for (Row row : plan.rows) {
+            for (Row row : rows) {
                 pair++;
                 Names names = !row.writes() ? drawn(ACCOUNT, plan.streams)
                         : fresh(row.streams == Row.Streams.HOT ? 1 : WARMUP_STREAMS);
@@ -183,7 +203,7 @@ public final class EventsClient {
     /** Returns so many streams at a time, which begin empty and are replaced as they fill. */
     private Names fresh(int streams) {
         String prefix = "hot-" + pair + "-";
-        return (number, done) -> prefix + (done / HOT_EVENTS / streams * streams + number % streams);
+        return (number, done) -> prefix + (done / Row.HOT_EVENTS / streams * streams + number % streams);
     }
 
     private Trial load(CheckedStore store, Row row, Names names, Span time, long operationsMax)
@@ -193,6 +213,7 @@ public final class EventsClient {
             case APPEND -> (caller, number, done) -> store.tryAppend(caller, names.of(number, done));
             case UPDATE -> (caller, number, done) -> store.update(caller, names.of(number, done));
             case REPLAY -> replay(store);
+            case COMMAND -> throw new IllegalArgumentException(row + " is a row of aggregates");
         });
         return row == Row.REPLAY ? trial.inEvents() : trial;
     }

@@ -18,10 +18,20 @@ import java.util.function.BiConsumer;
  * PostgreSQL as an event store: one table, in which a unique index on stream and version decides conflicts. Each caller
  * has a connection with prepared statements, and each statement commits by itself in one round trip.
  */
-final class PostgresStore implements EventStore, AutoCloseable {
+final class PostgresStore implements EventStore, EventTable, AutoCloseable {
 
     private static final int REPLAY_FETCH_ROWS = 10_000;
     private static final Duration STANDBYS_WAIT_MAX = Duration.ofMinutes(5);
+    /**
+     * Inserts further events only if the first one wins. A violated index would do the same, but the server would abort
+     * a transaction and log an error for each conflict.
+     */
+    private static final String INSERT_SEVERAL = """
+            with won as (insert into events (stream, version, data) values (?, ?, ?) on conflict do nothing
+                returning stream, version)
+            insert into events (stream, version, data) select stream, version + number, data
+                from won, unnest(?::bytea[]) with ordinality as further (data, number)
+            """;
 
     /** The updates of one stream that are under way. They take turns, and each leaves its history to the next. */
     private static final class Updates {
@@ -33,6 +43,7 @@ final class PostgresStore implements EventStore, AutoCloseable {
     private final List<Connection> connections = new ArrayList<>();
     private final List<PreparedStatement> selects = new ArrayList<>();
     private final List<PreparedStatement> inserts = new ArrayList<>();
+    private final List<PreparedStatement> insertsOfSeveral = new ArrayList<>();
     private final Map<String, Updates> updating = new ConcurrentHashMap<>();
     private final Connection upkeep;
     private final Connection replays;
@@ -49,6 +60,7 @@ final class PostgresStore implements EventStore, AutoCloseable {
                     "select position, data from events where stream = ? and version >= ? order by version"));
             inserts.add(own.prepareStatement(
                     "insert into events (stream, version, data) values (?, ?, ?) on conflict do nothing"));
+            insertsOfSeveral.add(own.prepareStatement(INSERT_SEVERAL));
             // The planner might otherwise plan each read anew, since the bound on the version changes its estimate.
             execute(own, "set plan_cache_mode = force_generic_plan");
         }
@@ -71,20 +83,37 @@ final class PostgresStore implements EventStore, AutoCloseable {
 
     @Override
     public List<byte[]> read(int caller, String stream) throws SQLException {
-        List<byte[]> history = new ArrayList<>();
-        fetchNew(caller, stream, history);
-        return history;
+        return select(caller, stream, 0);
     }
 
     private void fetchNew(int caller, String stream, List<byte[]> history) throws SQLException {
+        history.addAll(select(caller, stream, history.size()));
+    }
+
+    @Override
+    public List<byte[]> select(int caller, String stream, int version) throws SQLException {
+        List<byte[]> events = new ArrayList<>();
         PreparedStatement select = selects.get(caller);
         select.setString(1, stream);
-        select.setInt(2, history.size());
+        select.setInt(2, version);
         try (ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
-                history.add(rows.getBytes(2));
+                events.add(rows.getBytes(2));
             }
         }
+        return events;
+    }
+
+    @Override
+    public boolean insert(int caller, String stream, int version, List<byte[]> events) throws SQLException {
+        PreparedStatement insert = (events.size() == 1 ? inserts : insertsOfSeveral).get(caller);
+        insert.setString(1, stream);
+        insert.setInt(2, version);
+        insert.setBytes(3, events.getFirst());
+        if (events.size() > 1) {
+            insert.setObject(4, events.subList(1, events.size()).toArray(byte[][]::new));
+        }
+        return insert.executeUpdate() > 0;
     }
 
     @Override
@@ -95,11 +124,7 @@ final class PostgresStore implements EventStore, AutoCloseable {
     /** Adds the event to the history too, if it was written. */
     private boolean tryInsert(int caller, String stream, List<byte[]> history, Decision decision) throws SQLException {
         byte[] event = decision.decide(history);
-        PreparedStatement insert = inserts.get(caller);
-        insert.setString(1, stream);
-        insert.setInt(2, history.size());
-        insert.setBytes(3, event);
-        if (insert.executeUpdate() == 0) {
+        if (!insert(caller, stream, history.size(), List.of(event))) {
             return false;
         }
         history.add(event);

@@ -15,24 +15,33 @@ enum Row {
     UPDATE_HOT("`update` on one stream", Operation.UPDATE, Streams.HOT, 8),
     LARGE_32("read in the large log", Operation.READ, Streams.ARCHIVE, 32),
     COLD_1("read in the large log, after eviction", Operation.READ, Streams.ARCHIVE, 1),
-    COLD_32("read in the large log, after eviction", Operation.READ, Streams.ARCHIVE, 32);
+    COLD_32("read in the large log, after eviction", Operation.READ, Streams.ARCHIVE, 32),
+    AGGREGATE_1("streams of ten events", Operation.COMMAND, Streams.ACCOUNTS, 1),
+    AGGREGATE_LONG("a stream of 10,000 events", Operation.COMMAND, Streams.ACCOUNTS, 1),
+    AGGREGATE_32("streams of ten events", Operation.COMMAND, Streams.ACCOUNTS, 32),
+    AGGREGATE_HOT("one stream", Operation.COMMAND, Streams.HOT, 8),
+    AGGREGATE_TWO("two applications on the same streams", Operation.COMMAND, Streams.ACCOUNTS, 32);
 
     enum Operation {
         READ,
         REPLAY,
         APPEND,
-        UPDATE
+        UPDATE,
+        /** {@link AggregateRows} runs these rows, on streams of their own. */
+        COMMAND
     }
 
     enum Streams {
         ACCOUNTS,
-        /** All callers share one stream, which is soon replaced by an empty one. */
+        /** All callers share one stream, which is soon replaced by another. */
         HOT,
         /** These streams make the log larger than the caches. */
         ARCHIVE
     }
 
     static final int CALLERS_MAX = 32;
+    /** A stream that all callers share is replaced after it has got so many events. */
+    static final int HOT_EVENTS = 20;
 
     final String title;
     final Operation operation;
@@ -47,7 +56,11 @@ enum Row {
     }
 
     boolean writes() {
-        return operation == Operation.APPEND || operation == Operation.UPDATE;
+        return operation != Operation.READ && operation != Operation.REPLAY;
+    }
+
+    boolean isOfAggregates() {
+        return operation == Operation.COMMAND;
     }
 
     boolean isCold() {
