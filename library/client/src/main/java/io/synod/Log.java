@@ -206,7 +206,8 @@ public final class Log<T> {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            outcome.accept(new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE, "nothing is written: " + e));
+            outcome.accept(
+                    new AppendOutcome.Impossible(AppendOutcome.Obstacle.UNAVAILABLE, "nothing is written: " + e));
         }
     }
 
