@@ -1,8 +1,10 @@
 // The part of the public API that is the same in Node and in browsers.
+export type { Aggregate, AggregateOptions, Decision } from './aggregate.js';
 export { labeled } from './append.js';
 export type { AppendOptions, Condition, Labeled, Labels, Values } from './append.js';
 export { bytes, json, text } from './codec.js';
 export type { Codec } from './codec.js';
+export type { Command, CommandOptions } from './command.js';
 export type { ConsumeOptions, Consumer, ConsumerOptions } from './consumer.js';
 export type { Result, Step } from './consumer-run.js';
 export type { Start } from './cursor.js';

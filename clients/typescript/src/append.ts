@@ -26,6 +26,12 @@ export function labeled<T>(value: T, labels: Labels): Labeled<T> {
   return new Labeled(value, labels);
 }
 
+/** Puts a value that names no stream into the given ones. */
+export function inStreams<T>(each: T | Labeled<T>, streams: readonly string[]): Labeled<T> {
+  if (!(each instanceof Labeled)) return new Labeled(each, { streams });
+  return each.labels.streams?.length ? each : new Labeled(each.value, { ...each.labels, streams });
+}
+
 /** The values of one atomic append, at most 1,000. */
 export type Values<T> = readonly (T | Labeled<T>)[];
 
@@ -120,7 +126,7 @@ function encodeLabels({ streams, headers }: Labels): string {
   return members;
 }
 
-function encodeConditions({ ifUnchanged }: Conditions, move: Move | undefined): string {
+export function encodeConditions({ ifUnchanged }: Conditions, move: Move | undefined): string {
   if (ifUnchanged === undefined && move === undefined) return '';
   const conditions = [ifUnchanged ?? []].flat();
   const streams = conditions.flatMap(({ streams: names, next }) => {

@@ -2,6 +2,7 @@ import { fromBase64 } from './base64.js';
 import type { Codec } from './codec.js';
 import { DecodeError, messageOf } from './errors.js';
 import { Position } from './position.js';
+import { isPrimitive } from './state-copy.js';
 
 /** A value of the log, with what the log knows about it. */
 export interface Entry<T> {
@@ -30,7 +31,14 @@ export interface RawEntry {
 
 const utf8 = new TextEncoder();
 
-export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry): Entry<T> {
+/** The values that an update need not decode again, because its function cannot have changed them. */
+export type Decoded<T> = WeakMap<RawEntry, T>;
+
+export function dataOf(raw: RawEntry): Uint8Array {
+  return raw.encoding === undefined ? utf8.encode(raw.value) : fromBase64(raw.value);
+}
+
+export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry, decoded?: Decoded<T>): Entry<T> {
   const position = Position.of(log, raw.instance, raw.index);
   const time = raw.time === undefined ? undefined : new Date(raw.time);
   // An update decodes the same raw entry for each attempt, and the application may change what it gets.
@@ -47,7 +55,8 @@ export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry): Ent
     return Object.defineProperty(entry, 'value', { enumerable: false });
   }
   try {
-    const value = codec.decode(raw.encoding === undefined ? utf8.encode(raw.value) : fromBase64(raw.value));
+    const value = decoded?.get(raw) ?? codec.decode(dataOf(raw));
+    if (isPrimitive(value)) decoded?.set(raw, value);
     return { value, erased: false, position, time, streams, headers };
   } catch (cause) {
     throw undecodable(position, streams, `cannot be decoded: ${messageOf(cause)}`, { cause });

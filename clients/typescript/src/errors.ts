@@ -1,4 +1,4 @@
-import { SynodError } from './base-errors.js';
+import { OtherLogError, SynodError } from './base-errors.js';
 import { brand, isError } from './identity.js';
 import type { Position } from './position.js';
 
@@ -64,6 +64,11 @@ export class DecodeError extends SynodError {
   ) {
     super(message, options);
   }
+}
+
+/** Returns whether the log has refused a position, so that a newer read may help. */
+export function isOutdated(error: unknown): boolean {
+  return error instanceof ConflictError || error instanceof OtherLogError || error instanceof LogGoneError;
 }
 
 /** Returns the message of anything that was thrown. */

@@ -1,4 +1,5 @@
 import { type Address, parseAddress } from './address.js';
+import { Aggregate, type AggregateOptions } from './aggregate.js';
 import {
   type AppendOptions, encodeAppend, isText, LABELS, requireKnown, requireNames, requireWholeNames, type Values,
 } from './append.js';
@@ -10,9 +11,13 @@ import { ConsumerCalls } from './consumer-calls.js';
 import {
   awaitErasure, type AwaitErasureOptions, erase, type Erasure, erasure, type ErasureOptions, type NewErasure,
 } from './erasure.js';
+import { ErasureWatch } from './erasure-watch.js';
 import { InvalidRequestError } from './errors.js';
+import { Fold } from './fold.js';
 import type { Position } from './position.js';
 import { NoSuchServiceError } from './problems.js';
+import { StateCache } from './state-cache.js';
+import { copyState } from './state-copy.js';
 import { Stream } from './stream.js';
 import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
 import { Tokens, type TokenSupplier } from './tokens.js';
@@ -49,10 +54,12 @@ export class Log<T> {
   readonly #appender: Appender;
   readonly #codec: Codec<T>;
   readonly #queues: Queues = new Map();
+  readonly #erasures: ErasureWatch;
   readonly #work: Work;
 
   private constructor(cluster: Cluster, codec: Codec<T>, guard: ExitGuard | undefined) {
     this.#cluster = cluster;
+    this.#erasures = new ErasureWatch(cluster);
     this.#work = new Work(cluster, guard);
     this.#appender = this.#work.appender;
     this.#codec = codec;
@@ -134,6 +141,25 @@ export class Log<T> {
    */
   streamNamed(...names: string[]): Stream<T> {
     return this.stream(...requireWholeNames(names, 'streamNamed'));
+  }
+
+  /**
+   * Returns an aggregate, whose commands decide on kept states instead of reading their streams.
+   *
+   * @param initial the state of a stream without events
+   * @param evolve returns the state after an event. It may change its argument, and should have no other effects
+   */
+  aggregate<S>(initial: S, evolve: (state: S, event: T) => S, options: AggregateOptions<S> = {}): Aggregate<S, T> {
+    requireKnown(options, ['ifErased', 'copy']);
+    const { ifErased, copy = copyState<S> } = options;
+    const erased = ifErased === undefined ? undefined : { state: copy(ifErased) };
+    return new Aggregate({
+      cluster: this.#cluster,
+      queues: this.#queues,
+      erasures: this.#erasures,
+      fold: new Fold(this.#codec, copy(initial), erased, evolve, copy),
+      cache: new StateCache<S>((append) => this.#appender.append(append, undefined, undefined)),
+    });
   }
 
   /**

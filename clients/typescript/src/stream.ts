@@ -1,13 +1,14 @@
 import {
-  encodeAppend, type EncodedAppend, Labeled, type Labels, requireKnown, requireValues, requireWholeNames, type Values,
+  encodeAppend, type EncodedAppend, inStreams, type Labels, requireKnown, requireValues, requireWholeNames,
+  type Values,
 } from './append.js';
 import type { Appender } from './appender.js';
 import { loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
 import type { Page, Start } from './cursor.js';
-import { decodeEntry, type Entry } from './entry.js';
-import { ConflictError, LogGoneError, OtherLogError } from './errors.js';
+import { type Decoded, decodeEntry, type Entry } from './entry.js';
+import { isOutdated, LogGoneError } from './errors.js';
 import { Follower, type FollowOptions } from './follower.js';
 import { Position } from './position.js';
 import { HistoryReader } from './raw-history.js';
@@ -125,8 +126,13 @@ export class Stream<T> {
       // The condition would notice a value that a lagging learner lacks, but no erasure. So the read needs a quorum.
       let known = await reader.read(from, firstDeadline);
       const deadline = loopTime() + leftMillis;
+      const decoded: Decoded<T> = new WeakMap();
+      const decideOn = (page: Page) => {
+        const history = this.#decode(page, decoded);
+        return permit.decide(() => decide(history));
+      };
       for (let conflicts = 0; ; conflicts++) {
-        const outcome = await this.#attempt(known, (history) => permit.decide(() => decide(history)), options);
+        const outcome = await this.#attempt(known, decideOn, options);
         if (outcome instanceof Position) return outcome;
         if (outcome.failure === undefined) return undefined;
         const { error } = outcome.failure;
@@ -143,10 +149,12 @@ export class Stream<T> {
     }
   }
 
-  async #attempt(known: Page, decide: Decide<T>, options: UpdateOptions): Promise<Position | Unwritten> {
+  async #attempt(
+    known: Page, decide: (page: Page) => ReturnType<Decide<T>>, options: UpdateOptions,
+  ): Promise<Position | Unwritten> {
     let append: EncodedAppend;
     try {
-      const values = requireValues(await decide(this.#decode(known)) ?? []);
+      const values = requireValues(await decide(known) ?? []);
       if (values.length === 0) return {};
       append = encodeAppend(this.codec, values.map((each) => inStreams(each, this.names)),
         { headers: options.headers, ifUnchanged: { streams: this.names, next: known.next } });
@@ -156,21 +164,13 @@ export class Stream<T> {
     try {
       return await this.appender.append(append, undefined, options.signal);
     } catch (error) {
-      const isOutdated = error instanceof ConflictError || error instanceof OtherLogError
-        || error instanceof LogGoneError;
-      return { failure: { error }, isOutdated };
+      return { failure: { error }, isOutdated: isOutdated(error) };
     }
   }
 
-  #decode({ values: raw, next, isComplete, hasErased }: Page): History<T> {
-    const entries = raw.map((each) => decodeEntry(this.codec, next.log, each));
+  #decode({ values: raw, next, isComplete, hasErased }: Page, decoded?: Decoded<T>): History<T> {
+    const entries = raw.map((each) => decodeEntry(this.codec, next.log, each, decoded));
     const values = entries.filter(({ erased }) => !erased).map(({ value }) => value);
     return { streams: [...this.names], entries, values, next, isComplete, hasErased };
   }
-}
-
-/** Puts a value that names no stream into the given ones. */
-function inStreams<T>(each: T | Labeled<T>, streams: readonly string[]): Labeled<T> {
-  if (!(each instanceof Labeled)) return new Labeled(each, { streams });
-  return each.labels.streams?.length ? each : new Labeled(each.value, { ...each.labels, streams });
 }

@@ -19,9 +19,13 @@ export class Permit {
   }
 
   /** Waits for the earlier updates, but leaves the caller most of its timeout. */
-  async wait(timeoutMillis: number, signals: readonly (AbortSignal | undefined)[]): Promise<void> {
+  wait(timeoutMillis: number, signals: readonly (AbortSignal | undefined)[]): Promise<void> {
+    return this.waitUpTo(Math.min(WAIT_MILLIS_MAX, timeoutMillis / 4), signals);
+  }
+
+  async waitUpTo(millis: number, signals: readonly (AbortSignal | undefined)[]): Promise<void> {
     if (this.#isDue()) return;
-    const timer = setTimeout(() => this.#wake?.(), Math.min(WAIT_MILLIS_MAX, timeoutMillis / 4));
+    const timer = setTimeout(() => this.#wake?.(), millis);
     try {
       await unlessAborted(signals, () => new Promise<void>((resolve) => this.#wake = resolve));
     } finally {

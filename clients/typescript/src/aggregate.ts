@@ -1,0 +1,67 @@
+import { requireKnown, requireWholeNames, type Values } from './append.js';
+import { type Command, CommandCall, type CommandOptions, type Shared } from './command.js';
+import type { Position } from './position.js';
+
+export interface AggregateOptions<S> {
+  /** The initial state of a stream of which any event is erased. Erased events are left out in either case. */
+  readonly ifErased?: S;
+  /**
+   * Copies a state, so that a command and a fold may change their argument. The default copies plain objects, arrays,
+   * Map, Set, Date and Uint8Array, and refuses other classes. Pass `(state) => state` for a state that nobody changes.
+   */
+  readonly copy?: ((state: S) => S) | undefined;
+}
+
+/** What a command decides. */
+export interface Decision<R, T> {
+  /** The caller gets it once the events are in the log. */
+  readonly result: R;
+  /** The events; none or undefined to append nothing. */
+  readonly values?: Values<T> | undefined;
+}
+
+/**
+ * Runs commands on the states of streams of one kind, such as all accounts. Keep it for as long as the log, since it
+ * holds the states of the 10,000 streams that were used last.
+ */
+export class Aggregate<S, T> {
+  readonly #shared: Shared<S, T>;
+
+  /** @internal */
+  constructor(shared: Shared<S, T>) {
+    this.#shared = shared;
+  }
+
+  /**
+   * Appends what a function decides on a stream's state, with the guarantees and the errors of `Stream.update`. The
+   * function should have no effects: it may first get a state that turns out to be outdated, and then runs again. What
+   * it returns or throws counts only once its state is confirmed. Commands that wait for one stream share an append.
+   * An event that cannot be decoded or folded is not written; the call rejects with that failure.
+   *
+   * @returns the position of the command's first value; undefined if it writes nothing
+   */
+  async update(stream: string, command: Command<S, T>, options: CommandOptions = {}): Promise<Position | undefined> {
+    requireKnown(options, ['headers', 'signal']);
+    requireWholeNames([stream], 'an aggregate');
+    return new CommandCall(this.#shared, stream, command, options).run();
+  }
+
+  /** Like {@link update}, but returns the result of the decision that has counted. */
+  async decide<R>(
+    stream: string, command: (state: S) => Decision<R, T> | PromiseLike<Decision<R, T>>, options?: CommandOptions,
+  ): Promise<R> {
+    let result: R | undefined;
+    await this.update(stream, async (state) => {
+      const decision = await command(state);
+      requireKnown(decision, ['result', 'values']);
+      result = decision.result;
+      return decision.values;
+    }, options);
+    return result as R;
+  }
+
+  /** Returns a copy of a stream's state, with every event that was acknowledged to any client before the call. */
+  read(stream: string, options?: Pick<CommandOptions, 'signal'>): Promise<S> {
+    return this.decide(stream, (result) => ({ result }), options);
+  }
+}
