@@ -18,13 +18,14 @@ from ._errors import (
     UnknownOutcomeError,
 )
 from ._history import Entry, History, StreamPage, StreamSummary
-from ._plain import Consumer, Follower, Log, Receipt, Stream, connect
+from ._plain import Aggregate, Consumer, Follower, Log, Receipt, Stream, connect
 from ._position import Position
 
 __all__ = [
     "BYTES",
     "JSON",
     "TEXT",
+    "Aggregate",
     "Append",
     "AuthError",
     "Codec",

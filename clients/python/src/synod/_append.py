@@ -121,6 +121,18 @@ def conditions_of(given: Conditions) -> tuple[tuple[str, Position], ...]:
     return tuple((stream, given.next) for stream in given.streams)
 
 
+def in_streams(append: Append[T], streams: tuple[str, ...]) -> Append[T]:
+    """Returns a copy in which the values that name no stream go into the given ones."""
+
+    def place(value: T | Value[T]) -> T | Value[T]:
+        own = value if isinstance(value, Value) else Value(value)
+        return Value(own.value, names_of(own.streams) or (() if append.streams else streams), own.headers)
+
+    placed = Append[T](*map(place, append.values), streams=append.streams, headers=append.headers, key=append.key)
+    placed.conditions = append.conditions
+    return placed
+
+
 def encode(codec: Codec[T], append: Append[T], move: Move | None = None) -> Encoded:
     """Checks all that could make a service refuse the values, because they may share a frame with those of others."""
     count = len(append.values)
@@ -129,7 +141,7 @@ def encode(codec: Codec[T], append: Append[T], move: Move | None = None) -> Enco
     if append.key is not None and not _KEY.fullmatch(append.key):
         raise InvalidRequestError("a key has 1 to 64 characters of printable ASCII, without spaces")
     values = ",".join([_value_json(codec, value, append) for value in append.values])
-    rest = _conditions_json(append.conditions, move) if append.conditions or move else ""
+    rest = conditions_json(append.conditions, move) if append.conditions or move else ""
     return Encoded(values, count, rest, append.key)
 
 
@@ -172,7 +184,7 @@ def _labels_json(streams: tuple[str, ...], headers: tuple[tuple[str, str], ...])
     return f'{members},"headers":{_to_json(dict(headers))}' if headers else members
 
 
-def _conditions_json(conditions: tuple[tuple[str, Position], ...], move: Move | None) -> str:
+def conditions_json(conditions: tuple[tuple[str, Position], ...], move: Move | None) -> str:
     check_whole_streams(stream for stream, _ in conditions)
     # The start of a move is only compared with the consumer's position, so it may be of the log before a restore.
     moved = (move.to or move.start) if move else None

@@ -2,16 +2,20 @@
 
 import base64
 from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import datetime
+from dataclasses import dataclass, fields, is_dataclass
+from datetime import date, datetime
+from decimal import Decimal
 from functools import cached_property
 from typing import Any, Generic, TypeVar, cast
+from uuid import UUID
 
 from ._codec import Codec
 from ._errors import DecodeError
 from ._position import Position, position_at
 
 T = TypeVar("T")
+
+_SCALARS = {type(None), bool, int, float, str, bytes, Decimal, UUID, date, datetime}
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,11 +109,49 @@ def decode_history(codec: Codec[T], streams: tuple[str, ...], page: Page) -> His
     return History(streams, entries, page.next, page.is_complete, page.has_erased)
 
 
+class Decoder(Generic[T]):
+    """Decodes the histories of one update. It reuses only those values that the function cannot have changed."""
+
+    def __init__(self, codec: Codec[T], streams: tuple[str, ...]) -> None:
+        self._codec = codec
+        self._streams = streams
+        self._raw: list[dict[str, Any]] = []
+        self._entries: list[Entry[T]] = []
+
+    def history(self, page: Page) -> History[T]:
+        entries = [self._entry(page.next.log, index, raw) for index, raw in enumerate(page.values)]
+        self._raw, self._entries = page.values, entries.copy()
+        return History(self._streams, entries, page.next, page.is_complete, page.has_erased)
+
+    def _entry(self, log: str, index: int, raw: dict[str, Any]) -> Entry[T]:
+        if index < len(self._raw) and self._raw[index] is raw and _is_immutable((old := self._entries[index])._value):
+            return Entry(old._value, old.position, old.streams, dict(raw.get("headers", ())), old.time, old.erased)
+        return decode(self._codec, log, raw)
+
+
+def _is_immutable(value: object, depth_left: int = 8) -> bool:
+    kind = type(value)
+    if kind in _SCALARS:
+        return True
+    if isinstance(value, tuple | frozenset) and not hasattr(value, "__dict__"):
+        parts = list(value)
+    elif is_dataclass(value) and getattr(vars(kind).get("__dataclass_params__"), "frozen", False):
+        parts = [getattr(value, field.name, None) for field in fields(value)]
+        parts += getattr(value, "__dict__", {}).values()
+    else:
+        return False
+    return depth_left > 0 and all(_is_immutable(part, depth_left - 1) for part in parts)
+
+
+def data_of(raw: Mapping[str, Any]) -> bytes:
+    return base64.b64decode(raw["value"]) if "encoding" in raw else str.encode(raw["value"])
+
+
 def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
     position = Position(log, raw["instance"], raw["index"])
     if raw.get("erased"):
         return Entry(None, position, tuple(raw["streams"]), {}, _time_of(raw), erased=True)
-    data = base64.b64decode(raw["value"]) if "encoding" in raw else raw["value"].encode()
+    data = data_of(raw)
     try:
         value = codec.decode(data)
     except Exception as cause:

@@ -57,5 +57,9 @@ def position_at(log: str, place: str) -> Position:
     return Position(log, int(instance), int(index))
 
 
+def further(position: Position, values: int) -> Position:
+    return Position(position.log, position._instance, position._index + values)
+
+
 def instance_of(position: Position) -> int:
     return position._instance

@@ -182,18 +182,19 @@ class Reader:
 
     async def read(self, start: Start, first_seconds: float | None = None) -> Page:
         """Returns all from `start` to the present as one page. `first_seconds` is the timeout of the first request."""
+        pages, fetched = Pages(self, start, first_seconds), []
+        while not pages.has_ended:
+            fetched.append(await pages.fetch())
+        return TimeGate(start).admit(joined(fetched))
+
+    async def first_page(self, start: Start, seconds: float | None) -> tuple[Page, Position]:
+        """Returns a linearizable page, and the `end` up to which its read must go on."""
 
         async def attempt(host: str) -> tuple[Page, Position]:
             page, end = await self._get_confirmed(host, "/api/values", self._query(start))
             return await self._take(host, start, page), end
 
-        first, end = await self._cluster.ask("reads", attempt, seconds=first_seconds, is_stopped=self._is_stopped)
-        pages = [first]
-        while (following := pages[-1].next).log != end.log or following < end:
-            if following.log != end.log:
-                end = await self.end()
-            pages.append(await self.page(following, end, finds_erasures=True))
-        return TimeGate(start).admit(joined(pages))
+        return await self._cluster.ask("reads", attempt, seconds=seconds, is_stopped=self._is_stopped)
 
     async def read_last(self, count: int) -> tuple[str, list[dict[str, Any]]]:
         """Returns the log's id, and its newest values, newest first."""
@@ -221,6 +222,29 @@ class Reader:
             ):
                 return end.log, values
             page = await self._cluster.ask("reads", older)
+
+
+class Pages:
+    """One linearizable read, page by page. `first_seconds` is the timeout of the first request."""
+
+    def __init__(self, reader: Reader, start: Start, first_seconds: float | None) -> None:
+        self._reader = reader
+        self._next = start
+        self._first_seconds = first_seconds
+        self._end: Position | None = None
+        self.has_ended = False
+
+    async def fetch(self) -> Page:
+        if self._end is None:
+            page, self._end = await self._reader.first_page(self._next, self._first_seconds)
+        else:
+            page = await self._reader.page(self._next, self._end, finds_erasures=True)
+        self._next = page.next
+        if page.next.log == self._end.log:
+            self.has_ended = page.next >= self._end
+        else:
+            self._end = await self._reader.end()
+        return page
 
 
 def _has_reached(page: dict[str, Any], end: Position) -> bool:

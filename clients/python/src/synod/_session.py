@@ -10,13 +10,16 @@ import os
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import AsyncExitStack, suppress
 from typing import Any, Generic, Protocol, TypeVar
+from weakref import WeakKeyDictionary
 
 from ._append import Append, Encoded, check_name, check_whole_streams
 from ._claim import Claim
 from ._cluster import Cluster
 from ._codec import Codec
+from ._erasure_watch import ErasureWatch
 from ._errors import InvalidRequestError, SynodError
 from ._history import Entry, History, StreamPage, decode, decode_history
+from ._kept import StateCache
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._update_queue import Queues
@@ -58,6 +61,9 @@ class Session(Generic[T]):
         self.process = os.getpid()
         self.writer = Writer(cluster, bridge.loop)
         self.queues: Queues = {}
+        self.erasures = ErasureWatch(cluster)
+        self.caches: WeakKeyDictionary[object, StateCache[Any]] = WeakKeyDictionary()
+        """The states of each aggregate, under its fold."""
         self.claims: set[Claim] = set()
         self.is_ending = False
         """Whether consumers have to stop."""

@@ -7,9 +7,9 @@ from dataclasses import replace
 from time import monotonic
 from typing import Generic, TypeVar
 
-from ._append import Append, Value, check_whole_streams, conditions_of, encode, names_of
+from ._append import Append, check_whole_streams, conditions_of, encode, in_streams
 from ._errors import ConflictError, InvalidRequestError, LogGoneError, OtherLogError
-from ._history import History, Page, decode_history, joined
+from ._history import Decoder, History, Page, joined
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._session import Session, checked
@@ -42,6 +42,7 @@ class Updating(Generic[T]):
         self._decide = decide
         self._start = start
         self._reader = Reader(session.cluster, streams)
+        self._decoder = Decoder(session.codec, streams)
         self._permit = Permit(session.queues, streams, session.bridge.loop)
         self._deadline = monotonic() + session.cluster.timeout
 
@@ -73,8 +74,7 @@ class Updating(Generic[T]):
         return isinstance(error, OtherLogError)
 
     async def _decision(self) -> Append[T] | None:
-        # The values are decoded anew, because an earlier call of the function may have changed them.
-        history = decode_history(self._session.codec, self._streams, self._known)
+        history = self._decoder.history(self._known)
         with self._permit.deciding():
             decided = checked(await self._session.bridge.resolve(self._decide(history)))
         return None if decided is None else _guarded(decided, history)
@@ -104,10 +104,6 @@ class Updating(Generic[T]):
 
 
 def _guarded(append: Append[T], history: History[T]) -> Append[T]:
-    def placed(value: T | Value[T]) -> T | Value[T]:
-        own = value if isinstance(value, Value) else Value(value)
-        return Value(own.value, names_of(own.streams) or (() if append.streams else history.streams), own.headers)
-
-    guarded = Append[T](*map(placed, append.values), streams=append.streams, headers=append.headers, key=append.key)
+    guarded = in_streams(append, history.streams)
     guarded.conditions = conditions_of(history) + append.conditions
     return guarded

@@ -17,7 +17,7 @@ _WAIT_SECONDS_MAX = 1.0
 
 
 class Permit:
-    """An update's place in the queues of its streams. `wait` runs on the event loop, and the rest in any thread."""
+    """An update's place in the queues of its streams. It waits on the event loop; the rest runs in any thread."""
 
     def __init__(self, queues: Queues, streams: tuple[str, ...], loop: asyncio.AbstractEventLoop) -> None:
         self._queues = queues
@@ -29,6 +29,9 @@ class Permit:
 
     async def wait(self, timeout_seconds: float) -> None:
         """Waits for the earlier updates, but leaves the caller most of its timeout."""
+        await self.wait_up_to(min(_WAIT_SECONDS_MAX, timeout_seconds / 4))
+
+    async def wait_up_to(self, seconds: float) -> None:
         if self._has_left:
             return
         # An update joins all its queues at once, so no two updates wait for each other.
@@ -36,7 +39,7 @@ class Permit:
             self._queues.setdefault(stream, {})[self] = None
         if not self._is_due():
             with suppress(TimeoutError):
-                async with asyncio.timeout(min(_WAIT_SECONDS_MAX, timeout_seconds / 4)):
+                async with asyncio.timeout(seconds):
                     await self._due.wait()
 
     @contextmanager

@@ -1,6 +1,7 @@
 """The API for asyncio. Values, codecs, positions and errors are those of `synod`.
 
-A function that you pass may be plain or `async`. Cancelling a call does not withdraw an append that it has begun.
+A function that you pass may be plain or `async`, except those that fold and copy states.
+Cancelling a call does not withdraw an append that it has begun.
 """
 
 import asyncio
@@ -8,16 +9,19 @@ import inspect
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Mapping
 from contextlib import suppress
+from copy import deepcopy
 from types import EllipsisType, TracebackType
 from typing import Any, Generic, Self, TypeVar, cast, overload
 
 from ._append import Append, Conditions, Names, Value, encode, names_of
 from ._cluster import ClosedError
 from ._codec import JSON, Codec
+from ._command import Command, Decision
 from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._exit import is_ending
+from ._fold import Fold
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -29,9 +33,10 @@ from ._tokens import Supplier
 from ._update import Updating
 from ._writer import Writer
 
-__all__ = ["Consumer", "Follower", "Log", "Receipt", "Stream", "connect"]
+__all__ = ["Aggregate", "Consumer", "Follower", "Log", "Receipt", "Stream", "connect"]
 
 T = TypeVar("T")
+S = TypeVar("S")
 R = TypeVar("R")
 
 
@@ -151,6 +156,22 @@ class Log(Generic[T]):
         """
         return Stream(self._sessions, exact_selection(names))
 
+    def aggregate(
+        self,
+        initial: S,
+        evolve: Callable[[S, T], S],
+        *,
+        if_erased: S | EllipsisType = ...,
+        copy: Callable[[S], S] = deepcopy,
+    ) -> "Aggregate[S, T]":
+        """Returns an aggregate, whose commands decide on kept states instead of reading their streams.
+
+        `evolve` returns the state after an event. A stream begins with `initial`, or with `if_erased` if any of its
+        events is erased. Commands and `evolve` get states from `copy`, so they may change them. Pass
+        `lambda state: state` for a state that nobody changes.
+        """
+        return Aggregate(self._sessions, Fold(self._sessions.codec, initial, evolve, if_erased, copy))
+
     async def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
         """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
 
@@ -262,6 +283,37 @@ class Stream(Generic[T]):
         Updates of one stream take turns.
         """
         return await Updating(self._sessions.current(), self._names, decide, start).run()
+
+
+class Aggregate(Generic[S, T]):
+    """Runs commands on the states of streams of one kind, from `Log.aggregate`. Tasks may share it.
+
+    Keep it for as long as the log, since it holds the states of the 10,000 streams that were used last.
+    """
+
+    def __init__(self, sessions: Sessions[T], fold: Fold[S, T]) -> None:
+        self._sessions = sessions
+        self._fold = fold
+
+    async def update(
+        self, stream: str, command: Callable[[S], Append[T] | Awaitable[Append[T] | None] | None]
+    ) -> Position | None:
+        """Writes what `command` decides on a stream's state, with the guarantees and the errors of `Stream.update`.
+
+        The function should have no effects: it may first get a state that turns out to be outdated, and then runs
+        again. What it returns or raises counts only once its state is confirmed. Commands that wait for one stream
+        share an append, unless they have a key or a condition. An event that cannot be decoded or folded is not
+        written; the call raises that failure.
+        """
+        return await Command(self._sessions.current(), self._fold, stream).update(command)
+
+    async def decide(self, stream: str, command: Callable[[S], Decision[R, T] | Awaitable[Decision[R, T]]]) -> R:
+        """Like `update`, but `command` returns `(result, append)`. Returns the result of the decision that counts."""
+        return await Command(self._sessions.current(), self._fold, stream).decide(command)
+
+    async def read(self, stream: str) -> S:
+        """Returns a copy of a stream's state, with every event that was acknowledged to any client before the call."""
+        return await self.decide(stream, lambda state: (state, None))
 
 
 class Follower(AsyncIterator[Entry[T]]):

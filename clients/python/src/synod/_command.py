@@ -1,0 +1,208 @@
+"""One command of an aggregate (rules T18 and T19). The application's functions run in the caller's thread."""
+
+import asyncio
+import copy
+import random
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from time import monotonic
+from typing import Generic, TypeAlias, TypeVar
+
+from ._append import Append, check_whole_streams, encode, in_streams
+from ._erasure_watch import tick
+from ._errors import ConflictError, InvalidRequestError, LogGoneError, OtherLogError, UnknownOutcomeError
+from ._fold import Fold
+from ._kept import Batch, Decided, KeptState, KeptStream, StateCache
+from ._position import Position, further
+from ._reader import Pages, Reader
+from ._session import Session, checked
+from ._update_queue import Permit
+
+R = TypeVar("R")
+S = TypeVar("S")
+T = TypeVar("T")
+
+Decision: TypeAlias = tuple[R, Append[T] | None]
+
+
+@dataclass(frozen=True, slots=True)
+class _Basis(Generic[S]):
+    """What a command decides on: the kept state, or the state that a batch will leave."""
+
+    state: S
+    version: int
+    batch: Batch[S] | None
+    current_at: int
+
+
+class Command(Generic[S, T]):
+    """One call. It holds the stream's permit to read and to decide, but not while it waits for its append."""
+
+    _cache: StateCache[S]
+    _stream: KeptStream[S]
+
+    def __init__(self, session: Session[T], fold: Fold[S, T], name: str) -> None:
+        check_whole_streams([name])
+        self._session = session
+        self._bridge = session.bridge
+        self._timeout = session.cluster.timeout
+        self._fold = fold
+        self._name = name
+        self._called_at = tick()
+        self._deadline = monotonic() + self._timeout
+        self._attempts = 0
+        self._is_alone = False
+        self._conflict: BaseException | None = None
+        self._declined: _Basis[S] | None = None
+        """The basis of the last decision, if that has written nothing or has raised."""
+        self._raised: Exception | None = None
+
+    async def decide(self, function: Callable[[S], Decision[R, T] | Awaitable[Decision[R, T]]]) -> R:
+        results: list[R] = []
+
+        async def decide(state: S) -> Append[T] | None:
+            decision: Decision[R, T] = await self._bridge.resolve(function(state))
+            if not isinstance(decision, tuple) or len(decision) != 2:
+                raise InvalidRequestError("the function must return a pair of its result, and an Append or None")
+            results[:] = [decision[0]]
+            return decision[1]
+
+        await self._run(decide)
+        return results[0]
+
+    async def update(self, function: Callable[[S], Append[T] | Awaitable[Append[T] | None] | None]) -> Position | None:
+        async def decide(state: S) -> Append[T] | None:
+            return await self._bridge.resolve(function(state))
+
+        return await self._run(decide)
+
+    async def _run(self, decide: Callable[[S], Awaitable[Append[T] | None]]) -> Position | None:
+        while True:
+            permit = Permit(self._session.queues, (self._name,), self._bridge.loop)
+            try:
+                begun = await self._bridge.run(self._begin(permit))
+                basis = begun if isinstance(begun, _Basis) else await self._read(begun)
+                if decided := await self._decision(decide, basis, permit):
+                    if position := await self._bridge.run(self._write(basis, decided, permit)):
+                        return position
+                elif await self._bridge.run(self._is_confirmed(basis, permit)):
+                    if self._raised is not None:
+                        raise self._raised
+                    return None
+            finally:
+                permit.leave()
+
+    async def _read(self, old: KeptState[S] | None) -> _Basis[S]:
+        new = await self._fold.extend(self._bridge, self._pages(old.next), old) if old else None
+        return await self._bridge.run(self._keep(old, new or await self._fold.load(self._bridge, self._pages)))
+
+    def _pages(self, start: Position | None) -> Pages:
+        # The time that the command has waited counts against the first page.
+        seconds = max(self._deadline - monotonic(), self._timeout / 4)
+        return Pages(Reader(self._session.cluster, (self._name,)), start, seconds)
+
+    async def _decision(
+        self, decide: Callable[[S], Awaitable[Append[T] | None]], basis: _Basis[S], permit: Permit
+    ) -> Decided[S] | None:
+        if self._declined and self._declined.state is basis.state and basis.batch is None:
+            return None
+        self._count_attempt()
+        state = self._fold.copy(basis.state)
+        self._declined, self._raised = basis, None
+        try:
+            with permit.deciding():
+                append = checked(await decide(state))
+            if append is None:
+                return None
+            encoded = encode(self._session.codec, in_streams(append, (self._name,)))
+            after = self._fold.after(basis.state, self._name, encoded)
+        except Exception as error:
+            self._raised = error
+            return None
+        self._declined = None
+        return Decided(encoded, append.conditions, after, not (self._is_alone or append.key or append.conditions))
+
+    def _count_attempt(self) -> None:
+        """A long load does not use up the time for conflicts. However slow the function is, it gets a second try."""
+        self._attempts += 1
+        if self._attempts == 1:
+            self._deadline = monotonic() + self._timeout
+        elif self._attempts > 2 and monotonic() > self._deadline:
+            raise self._conflict or ConflictError(f"{self._name!r} has changed under each decision")
+
+    # All that follows runs on the event loop.
+
+    async def _begin(self, permit: Permit) -> _Basis[S] | KeptState[S] | None:
+        """Returns the basis of a decision, or else the state that a read can continue."""
+        if self._attempts == 0:
+            self._cache = self._session.caches.setdefault(self._fold, StateCache(self._session.writer.write))
+            self._stream = self._cache.of(self._name)
+        stream = self._stream
+        # The holder may be loading a long stream, which all who pass it would load too.
+        await permit.wait_up_to(self._timeout / 2)
+        kept = await self._usable()
+        if kept and kept.mark.last_erasure is not None and kept.mark.asked_at < self._called_at:
+            stream.check(await self._session.erasures.after(self._called_at, self._name))
+            kept = await self._usable()
+        if kept and kept.mark.asked_at > self._called_at:
+            batch = stream.last
+            return _Basis(batch.last.after if batch else kept.state, stream.version, batch, kept.current_at)
+        if stream.is_stale and stream.conflicts > 1:
+            # Writers that collide twice in a row must get out of step.
+            await asyncio.sleep(random.uniform(0, min(0.001 * 2 ** min(stream.conflicts - 1, 8), 0.2)))
+        return stream.kept if stream.kept and stream.kept.mark.last_erasure is not None else None
+
+    async def _usable(self) -> KeptState[S] | None:
+        """Returns the kept state, unless the command should read first."""
+        stream = self._stream
+        while stream.last and stream.last.hides_state:
+            await stream.last.settled.wait()
+        if stream.kept is None or stream.is_stale:
+            return None
+        prefers_read = stream.last is None and (self._declined or self._cache.prefers_read)
+        return None if prefers_read and stream.kept.current_at < self._called_at else stream.kept
+
+    async def _keep(self, old: KeptState[S] | None, new: KeptState[S]) -> _Basis[S]:
+        if old:
+            self._cache.on_read(was_needed=new.state is not old.state)
+        self._stream.reset(new)
+        return _Basis(new.state, self._stream.version, None, new.current_at)
+
+    async def _is_confirmed(self, basis: _Basis[S], permit: Permit) -> bool:
+        permit.leave()
+        self._cache.on_read(was_needed=True)
+        if basis.batch is None:
+            return basis.current_at > self._called_at
+        await basis.batch.settled.wait()
+        # Another client's value may follow an append that was sent before the call, and precede the call.
+        return isinstance(basis.batch.outcome, Position) and basis.batch.sent_at > self._called_at
+
+    async def _write(self, basis: _Basis[S], decided: Decided[S], permit: Permit) -> Position | None:
+        """Returns `None` if the command must decide again."""
+        if basis.version != self._stream.version:
+            return None
+        batch, offset = self._stream.add(decided)
+        permit.leave()
+        try:
+            await batch.settled.wait()
+        except asyncio.CancelledError:
+            self._stream.withdraw(batch)
+            raise
+        if not isinstance(batch.outcome, BaseException):
+            return batch.outcome and further(batch.outcome, offset)
+        # Commands share the error, whose traceback would grow with each raise.
+        error = copy.copy(batch.outcome)
+        if self._is_outdated(error, decided):
+            self._conflict = error
+        elif isinstance(error, UnknownOutcomeError) or len(batch.values) == 1 or monotonic() > self._deadline:
+            raise error
+        else:
+            # Another command's values may be the cause of the refusal.
+            self._is_alone = True
+        return None
+
+    def _is_outdated(self, error: BaseException, decided: Decided[S]) -> bool:
+        if isinstance(error, ConflictError):
+            return any(conflict.name == self._name for conflict in error.conflicts)
+        # If a position is refused again after a read, it is that of the command's own condition.
+        return isinstance(error, LogGoneError | OtherLogError) and not (decided.conditions and self._conflict)

@@ -1,0 +1,179 @@
+"""The kept states of an aggregate, and the appends that rest on them (rule T19). Only the event loop changes them."""
+
+import asyncio
+from collections import OrderedDict
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, replace
+from typing import Generic, TypeAlias, TypeVar
+
+from ._append import VALUES_MAX, Encoded, conditions_json
+from ._erasure_watch import ErasureMark, tick
+from ._errors import ConflictError, LogGoneError, OtherLogError, UnknownOutcomeError
+from ._position import Position, further
+
+S = TypeVar("S")
+_Write: TypeAlias = Callable[[Encoded], Awaitable[Position]]
+
+_SHARED_CHARS_MAX = 64 << 10
+_STREAMS_MAX = 10_000
+_READS_IN_DOUBT = 16
+"""After a read that was needed, so many needless ones follow before kept states are trusted again."""
+
+
+@dataclass(frozen=True, slots=True)
+class KeptState(Generic[S]):
+    """The state of a stream before a position. Nobody changes the state's object."""
+
+    state: S
+    next: Position
+    mark: ErasureMark
+    """The state reflects all erasures up to this mark."""
+    current_at: int
+    """It reflects all values that were acknowledged anywhere before this tick."""
+
+
+@dataclass(frozen=True, slots=True)
+class Decided(Generic[S]):
+    """A command's append, its own conditions, and the state after it."""
+
+    append: Encoded
+    conditions: tuple[tuple[str, Position], ...]
+    after: S
+    is_shared: bool
+
+
+class Batch(Generic[S]):
+    """The decisions that share an append."""
+
+    def __init__(self, first: Decided[S]) -> None:
+        self.last = first
+        self.values: list[str] = []
+        self.count = 0
+        self.chars = 0
+        self.sent_at = 0
+        """The tick at which it was sent, or 0."""
+        self.task: asyncio.Task[Position] | None = None
+        self.settled = asyncio.Event()
+        self.outcome: Position | BaseException | None = None
+        """It stays `None` if the batch is never sent, because what it rested on has failed."""
+
+    @property
+    def hides_state(self) -> bool:
+        """A repeat under a key succeeds without writing, so only a read tells the state after it."""
+        return self.last.append.key is not None
+
+    def takes(self, more: Decided[S]) -> bool:
+        has_room = self.count + more.append.count <= VALUES_MAX and self.chars + more.append.chars <= _SHARED_CHARS_MAX
+        return has_room and self.last.is_shared and more.is_shared and not self.sent_at
+
+
+class KeptStream(Generic[S]):
+    """Only the first batch of a stream is under way. If it fails, the commands of all later batches decide again."""
+
+    def __init__(self, name: str, write: _Write) -> None:
+        self._name = name
+        self._write = write
+        self._batches: list[Batch[S]] = []
+        self.kept: KeptState[S] | None = None
+        self.is_stale = False
+        """Whether the kept state needs a read before the next decision."""
+        self.version = 0
+        """Changes whenever the next command must decide on another state."""
+        self.conflicts = 0
+        """How many appends in a row have had a conflict."""
+
+    @property
+    def last(self) -> Batch[S] | None:
+        return self._batches[-1] if self._batches else None
+
+    def check(self, mark: ErasureMark | None) -> None:
+        """Takes the answer to a question about erasures."""
+        if mark and self.kept and mark.asked_at > self.kept.mark.asked_at:
+            if self.kept.mark.holds_at(mark):
+                self.kept = replace(self.kept, mark=mark)
+            else:
+                self.reset(None)
+
+    def reset(self, kept: KeptState[S] | None) -> None:
+        self.kept, self.is_stale = kept, False
+        self._drop_from(0)
+
+    def add(self, decided: Decided[S]) -> tuple[Batch[S], int]:
+        """Takes a decision on the present version. Returns its batch, and how many values precede it there."""
+        if not (self.last and self.last.takes(decided)):
+            self._batches.append(Batch(decided))
+        batch = self._batches[-1]
+        batch.last = decided
+        batch.values.append(decided.append.values)
+        batch.count += decided.append.count
+        batch.chars += decided.append.chars
+        self.version += 1
+        self._send_first()
+        return batch, batch.count - decided.append.count
+
+    def withdraw(self, batch: Batch[S]) -> None:
+        """Drops a batch unless it is sent. Its other commands then decide again."""
+        if not batch.sent_at and batch in self._batches:
+            self._drop_from(self._batches.index(batch))
+
+    def _drop_from(self, index: int) -> None:
+        """A batch that is under way still gets its outcome, but no later one rests on it."""
+        self.version += 1
+        for batch in self._batches[index:]:
+            if not batch.sent_at:
+                batch.settled.set()
+        del self._batches[index:]
+
+    def _send_first(self) -> None:
+        if self.kept and self._batches and not (batch := self._batches[0]).sent_at:
+            batch.sent_at = tick()
+            # The append has a task of its own, so that no caller's cancellation reaches the other commands.
+            batch.task = asyncio.create_task(self._send(batch, self.kept.next))
+            batch.task.add_done_callback(lambda task: self._settle(batch, task))
+
+    async def _send(self, batch: Batch[S], since: Position) -> Position:
+        rest = conditions_json(((self._name, since), *batch.last.conditions), None)
+        return await self._write(Encoded(",".join(batch.values), batch.count, rest, batch.last.append.key))
+
+    def _settle(self, batch: Batch[S], task: asyncio.Task[Position]) -> None:
+        if task.cancelled():
+            batch.outcome = UnknownOutcomeError("the append may be in the log, but its task was cancelled")
+        else:
+            batch.outcome = task.exception() or task.result()
+        batch.settled.set()
+        at = batch.outcome
+        self.conflicts = self.conflicts + 1 if isinstance(at, ConflictError | LogGoneError | OtherLogError) else 0
+        if self.kept is None or batch not in self._batches:
+            return
+        if isinstance(at, Position) and at.log == self.kept.next.log and not batch.hides_state:
+            self.kept = KeptState(batch.last.after, further(at, batch.count), self.kept.mark, batch.sent_at)
+            del self._batches[0]
+            self._send_first()
+        else:
+            self.is_stale = True
+            self._drop_from(0)
+
+
+class StateCache(Generic[S]):
+    """The streams that an aggregate has used last."""
+
+    def __init__(self, write: _Write) -> None:
+        self._write = write
+        self._streams: OrderedDict[str, KeptStream[S]] = OrderedDict()
+        self._doubt = 0
+
+    def of(self, name: str) -> KeptStream[S]:
+        """Two states of one stream only cost conflicts, so a stream may be dropped while commands use it."""
+        stream = self._streams.setdefault(name, KeptStream(name, self._write))
+        self._streams.move_to_end(name)
+        if len(self._streams) > _STREAMS_MAX:
+            self._streams.popitem(last=False)
+        return stream
+
+    @property
+    def prefers_read(self) -> bool:
+        """Where other clients write the same streams, or commands write nothing, it is quicker to read at once."""
+        return self._doubt > 0
+
+    def on_read(self, *, was_needed: bool) -> None:
+        self._doubt = _READS_IN_DOUBT if was_needed else max(0, self._doubt - 1)
