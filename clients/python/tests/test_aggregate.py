@@ -225,3 +225,20 @@ def test_the_update_of_a_stream_decodes_only_what_is_new_or_changeable(url: str,
         log.append("old", [], streams="s")
         log.stream("s").update(decide)
     assert (decoded, stored.values()[3]) == (["old", [], [], "new"], ["old", [], "new"])
+
+
+def test_t18_a_used_key_confirms_no_outdated_state(log: Log[Any], lists: Lists) -> None:
+    log.append("paid", streams="s", key="k")
+    assert lists.decide("s", lambda state: (state, Append("paid", key="k"))) == [0, "paid"]
+
+
+def test_t19_a_refusal_that_an_outdated_state_has_caused_does_not_count(lists: Lists, stored: MockLog) -> None:
+    stored.value_chars_max = 50
+    add(stored, "rival")
+    assert lists.update("s", lambda state: None if "rival" in state else Append("x" * 60)) is None
+
+
+def test_a_read_that_finds_nothing_leaves_no_slow_decision_outdated(lists: Lists, stored: MockLog) -> None:
+    seen: list[Any] = []
+    lists.update("s", lambda _: None if seen else count(push(seen, lists.read("s"))))
+    assert stored.values() == [0, 1]

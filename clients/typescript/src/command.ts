@@ -79,7 +79,7 @@ export class CommandCall<S, T> {
     if (kept === undefined || kept.mark.askedAt < this.#calledAt) stream.replace(kept = await this.#read());
     signal?.throwIfAborted();
 
-    const { last, version } = stream;
+    const { last } = stream;
     const { state } = last ?? kept;
     const isKnown = this.#declined !== undefined && Object.is(this.#declined.on, state);
     const decided = isKnown ? undefined : await this.#decide(state, permit);
@@ -87,7 +87,7 @@ export class CommandCall<S, T> {
     permit.leave();
     if (decided !== undefined) {
       if (signal?.aborted) throw notSubmitted(signal.reason);
-      return version === stream.version ? this.#outcome(...stream.add(...decided, !this.#isAlone)) : 'again';
+      return stream.isAt(state) ? this.#outcome(...stream.add(...decided, !this.#isAlone)) : 'again';
     }
     this.shared.cache.onRead(true);
     if (last === undefined) return kept.currentAt > this.#calledAt ? 'declined' : 'again';
@@ -166,8 +166,8 @@ export class CommandCall<S, T> {
     if (isOutdated(error)) {
       this.#conflict = error;
     } else {
-      if (error instanceof UnknownOutcomeError || batch.values.length === 1 || loopTime() > this.#deadline) throw error;
-      // Another command's values may be the cause of the refusal.
+      if (error instanceof UnknownOutcomeError || this.#isAlone || loopTime() > this.#deadline) throw error;
+      // Another command's values, or a decision on an outdated state, may be the cause of the refusal.
       this.#isAlone = true;
     }
     return 'again';

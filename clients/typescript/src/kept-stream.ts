@@ -45,8 +45,6 @@ export class KeptStream<S> {
   kept: KeptState<S> | undefined;
   /** Whether the kept state needs a read before the next decision. */
   isStale = false;
-  /** Changes whenever the next command must decide on another state. */
-  version = 0;
   /** How many appends in a row have had a conflict. */
   conflicts = 0;
   readonly #batches: Batch<S>[] = [];
@@ -55,6 +53,12 @@ export class KeptStream<S> {
 
   get last(): Batch<S> | undefined {
     return this.#batches.at(-1);
+  }
+
+  /** Returns whether the next decision must rest on this state. A read that finds nothing keeps the object. */
+  isAt(state: S): boolean {
+    const newest = this.last ?? this.kept;
+    return newest !== undefined && !this.isStale && Object.is(newest.state, state);
   }
 
   /** Takes the answer to a question about erasures. */
@@ -70,7 +74,7 @@ export class KeptStream<S> {
     this.#dropFrom(0);
   }
 
-  /** Takes a decision on the present version. Returns its batch, and how many values precede it there. */
+  /** Takes a decision on the present state. Returns its batch, and how many values precede it there. */
   add(append: EncodedAppend, after: S, isShared: boolean): [Batch<S>, number] {
     let batch = this.last;
     if (!isShared || !batch?.takes(append)) this.#batches.push(batch = new Batch(after, isShared));
@@ -78,7 +82,6 @@ export class KeptStream<S> {
     batch.count += append.count;
     batch.chars += append.values.length;
     batch.state = after;
-    this.version++;
     void this.#sendFirst();
     return [batch, batch.count - append.count];
   }
@@ -91,7 +94,6 @@ export class KeptStream<S> {
 
   /** A batch that is under way still gets its outcome, but no later one rests on it. */
   #dropFrom(index: number): void {
-    this.version++;
     for (const batch of this.#batches.splice(index)) if (batch.sentAt === 0) batch.settle(undefined);
   }
 

@@ -175,3 +175,16 @@ test('after a conflict, the update of a stream decodes only what is new or chang
   });
   assert.deepEqual([decoded, mock.values[3]], [['old', [], [], 'new'], ['old', [], 'new']]);
 });
+
+test('T19: a refusal that an outdated state has caused does not count', async (t) => {
+  const { mock, lists } = await start(t);
+  mock.add('rival', 's');
+  assert.equal(await lists.update('s', (state) => state.includes('rival') ? [] : range(1001)), undefined);
+});
+
+test('a read that finds nothing leaves no slow decision outdated', async (t) => {
+  const { mock, lists } = await start(t);
+  let calls = 0;
+  await lists.update('s', async () => calls++ > 0 ? [] : count(await lists.read('s')));
+  assert.deepEqual(mock.values, [0, 1]);
+});

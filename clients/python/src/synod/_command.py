@@ -30,7 +30,6 @@ class _Basis(Generic[S]):
     """What a command decides on: the kept state, or the state that a batch will leave."""
 
     state: S
-    version: int
     batch: Batch[S] | None
     current_at: int
 
@@ -52,6 +51,7 @@ class Command(Generic[S, T]):
         self._deadline = monotonic() + self._timeout
         self._attempts = 0
         self._is_alone = False
+        self._has_key = False
         self._conflict: BaseException | None = None
         self._declined: _Basis[S] | None = None
         """The basis of the last decision, if that has written nothing or has raised."""
@@ -146,7 +146,7 @@ class Command(Generic[S, T]):
             kept = await self._usable()
         if kept and kept.mark.asked_at > self._called_at:
             batch = stream.last
-            return _Basis(batch.last.after if batch else kept.state, stream.version, batch, kept.current_at)
+            return _Basis(batch.last.after if batch else kept.state, batch, kept.current_at)
         if stream.is_stale and stream.conflicts > 1:
             # Writers that collide twice in a row must get out of step.
             await asyncio.sleep(random.uniform(0, min(0.001 * 2 ** min(stream.conflicts - 1, 8), 0.2)))
@@ -159,14 +159,14 @@ class Command(Generic[S, T]):
             await stream.last.settled.wait()
         if stream.kept is None or stream.is_stale:
             return None
-        prefers_read = stream.last is None and (self._declined or self._cache.prefers_read)
+        prefers_read = stream.last is None and (self._declined or self._has_key or self._cache.prefers_read)
         return None if prefers_read and stream.kept.current_at < self._called_at else stream.kept
 
     async def _keep(self, old: KeptState[S] | None, new: KeptState[S]) -> _Basis[S]:
         if old:
             self._cache.on_read(was_needed=new.state is not old.state)
         self._stream.reset(new)
-        return _Basis(new.state, self._stream.version, None, new.current_at)
+        return _Basis(new.state, None, new.current_at)
 
     async def _is_confirmed(self, basis: _Basis[S], permit: Permit) -> bool:
         permit.leave()
@@ -179,7 +179,14 @@ class Command(Generic[S, T]):
 
     async def _write(self, basis: _Basis[S], decided: Decided[S], permit: Permit) -> Position | None:
         """Returns `None` if the command must decide again."""
-        if basis.version != self._stream.version:
+        if not self._stream.is_at(basis.state):
+            return None
+        if decided.append.key and not self._stream.confirms_after(self._called_at):
+            # A used key is judged before the condition (rule T4), which therefore may not notice an outdated state.
+            self._has_key = True
+            self._cache.on_read(was_needed=True)
+            if last := self._stream.last:
+                await last.settled.wait()
             return None
         batch, offset = self._stream.add(decided)
         permit.leave()
@@ -194,10 +201,10 @@ class Command(Generic[S, T]):
         error = copy.copy(batch.outcome)
         if self._is_outdated(error, decided):
             self._conflict = error
-        elif isinstance(error, UnknownOutcomeError) or len(batch.values) == 1 or monotonic() > self._deadline:
+        elif isinstance(error, UnknownOutcomeError) or self._is_alone or monotonic() > self._deadline:
             raise error
         else:
-            # Another command's values may be the cause of the refusal.
+            # Another command's values, or a decision on an outdated state, may be the cause of the refusal.
             self._is_alone = True
         return None
 

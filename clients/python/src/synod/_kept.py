@@ -77,14 +77,24 @@ class KeptStream(Generic[S]):
         self.kept: KeptState[S] | None = None
         self.is_stale = False
         """Whether the kept state needs a read before the next decision."""
-        self.version = 0
-        """Changes whenever the next command must decide on another state."""
         self.conflicts = 0
         """How many appends in a row have had a conflict."""
 
     @property
     def last(self) -> Batch[S] | None:
         return self._batches[-1] if self._batches else None
+
+    def is_at(self, state: S) -> bool:
+        """Returns whether the next decision must rest on this state. A read that finds nothing keeps the object."""
+        if batch := self.last:
+            return not batch.hides_state and batch.last.after is state
+        return self.kept is not None and not self.is_stale and self.kept.state is state
+
+    def confirms_after(self, called_at: int) -> bool:
+        """Returns whether a read or an append that began after a tick confirms the state before a new batch is sent."""
+        if batch := self.last:
+            return not batch.sent_at or batch.sent_at > called_at
+        return self.kept is not None and self.kept.current_at > called_at
 
     def check(self, mark: ErasureMark | None) -> None:
         """Takes the answer to a question about erasures."""
@@ -99,7 +109,7 @@ class KeptStream(Generic[S]):
         self._drop_from(0)
 
     def add(self, decided: Decided[S]) -> tuple[Batch[S], int]:
-        """Takes a decision on the present version. Returns its batch, and how many values precede it there."""
+        """Takes a decision on the present state. Returns its batch, and how many values precede it there."""
         if not (self.last and self.last.takes(decided)):
             self._batches.append(Batch(decided))
         batch = self._batches[-1]
@@ -107,7 +117,6 @@ class KeptStream(Generic[S]):
         batch.values.append(decided.append.values)
         batch.count += decided.append.count
         batch.chars += decided.append.chars
-        self.version += 1
         self._send_first()
         return batch, batch.count - decided.append.count
 
@@ -118,7 +127,6 @@ class KeptStream(Generic[S]):
 
     def _drop_from(self, index: int) -> None:
         """A batch that is under way still gets its outcome, but no later one rests on it."""
-        self.version += 1
         for batch in self._batches[index:]:
             if not batch.sent_at:
                 batch.settled.set()
