@@ -1,5 +1,7 @@
 package io.synod.node;
 
+import io.synod.node.learner.index.StreamExcerpts;
+import io.synod.node.learner.index.StreamIndex;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -65,7 +67,9 @@ public enum FileKind {
 
     /** Returns the kind of a file below a data directory, and fails the test if the file has none. */
     public static FileKind of(Path directory, Path file) {
-        String name = COPY.matcher(directory.relativize(file).toString()).replaceFirst("");
+        // The excerpts of streams have the engine of the index.
+        String name = COPY.matcher(directory.relativize(file).toString()
+                .replace(StreamExcerpts.DIRECTORY, StreamIndex.DIRECTORY)).replaceFirst("");
         return Arrays.stream(values()).filter(kind -> kind.path.matcher(name).matches()).findFirst()
                 .orElseThrow(() -> new AssertionError(file + " is of no known kind: add a kind, and flip its bits"));
     }

@@ -27,8 +27,11 @@ import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.index.ExcerptRoom;
+import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Excerpts;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.HeldLog;
@@ -99,6 +102,7 @@ public final class LearnerPart implements RolePart {
     private final ReadIndexes readIndexes;
     private final Relays relays;
     private final StreamIndex index;
+    private final StreamExcerpts excerpts;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
     private final QuietRenewals quietRenewals;
@@ -159,6 +163,7 @@ public final class LearnerPart implements RolePart {
         this.erasureRecord = new KeptErasures(configuration.isDurable() ? configuration.directory() : null,
                 log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
         log.erasures().recover(role.logState().lastErasure());
+        this.excerpts = openExcerpts(configuration, platform);
         this.repairs = openRepairs(host, peers);
         // The objects are asked last, because checkpoints may come while the origins are stored.
         store.attach(new LearnerStoreReports(role, loop, checkpoints,
@@ -199,7 +204,7 @@ public final class LearnerPart implements RolePart {
                 configuration.directory(), log, store, checkpoints,
                 repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
-        this.eraser = new Eraser(repairs, store, checkpoints, backups);
+        this.eraser = new Eraser(repairs, store, checkpoints, backups, excerpts);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, peers.seals(), peers.membership(),
@@ -241,6 +246,14 @@ public final class LearnerPart implements RolePart {
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()));
+    }
+
+    /** A learner in memory never starts its excerpts. */
+    private StreamExcerpts openExcerpts(LearnerServiceSettings configuration, LearnerPlatform platform) {
+        StreamExcerpts opened = new StreamExcerpts(log, index, configuration.directory(), platform.indexEngine(),
+                new ExcerptRoom(store()::freeBytes, configuration.freeBytesMin(), scheduler()), scheduler());
+        log.excerptBy(configuration.isDurable() ? opened : Excerpts.NONE);
+        return opened;
     }
 
     private long givenUpThrough() {
@@ -397,6 +410,10 @@ public final class LearnerPart implements RolePart {
         return index;
     }
 
+    public StreamExcerpts excerpts() {
+        return excerpts;
+    }
+
     public ReadIndexes readIndexes() {
         return readIndexes;
     }
@@ -481,6 +498,9 @@ public final class LearnerPart implements RolePart {
     public void start() {
         diskWatch.start();
         index.resume();
+        if (learner.storage().configuration().isDurable()) {
+            excerpts.resume();
+        }
         origins.start(() -> repairer.hurry(Subject.ORIGINS));
         eraser.start();
         erasureRecord.whenGap(() -> repairer.hurry(Subject.ERASURES));
@@ -510,6 +530,7 @@ public final class LearnerPart implements RolePart {
         checkpointCalls.close();
         objects.close();
         origins.close();
+        excerpts.close();
         index.close();
         diskWatch.close();
         log.close();

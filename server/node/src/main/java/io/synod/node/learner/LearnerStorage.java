@@ -2,6 +2,7 @@ package io.synod.node.learner;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.setup.LearnerRecovery;
+import io.synod.node.learner.index.ExcerptRoom;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
@@ -10,6 +11,7 @@ import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
+import io.synod.runtime.storage.Storage;
 import io.synod.storage.CommitTimes;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
@@ -47,6 +49,7 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
                         platform.random()),
                 cutLimits::get, commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
         closeLater.accept(store::close);
+        ExcerptRoom.giveWayAtStart(configuration.directory(), store::freeBytes, configuration.freeBytesMin());
         LearnerRecovery recovery = store.recover();
         RetentionFiles files = RetentionFiles.open(configuration.directory(),
                 RetentionLimits.of(configuration.retention().configured()), store.stored() == 0);

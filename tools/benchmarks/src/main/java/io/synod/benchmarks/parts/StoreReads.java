@@ -5,7 +5,9 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.index.ExcerptRoom;
 import io.synod.node.learner.index.IndexEngine;
+import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.DurableLearnerStore;
@@ -28,6 +30,8 @@ import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CommitTag;
 import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -41,15 +45,15 @@ import org.jspecify.annotations.Nullable;
 public final class StoreReads implements StoreReports, AutoCloseable {
 
     private static final int EVENTS = 10;
-    private static final int HOT_STREAMS = 20_000;
     private static final long PAGE_BYTES = 1 << 20;
-    private static final long TURN_NANOS = 200_000_000;
+    private static final long TURN_NANOS = 400_000_000;
     private static final SessionId SESSION = new SessionId(1, 1);
     private static final Retention ALL = new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final DurableLearnerStore store;
     private final DeliveredLog log;
     private final StreamIndex index;
+    private final StreamExcerpts excerpts;
     private final SplittableRandom random = new SplittableRandom(1);
     private long found;
 
@@ -63,6 +67,8 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         index = new StreamIndex(log, directory.resolve(StreamIndex.DIRECTORY), IndexEngine.Opener.ROCKS,
                 Scheduler.SYSTEM);
         log.selectBy(index::select);
+        excerpts = new StreamExcerpts(log, index, directory, IndexEngine.Opener.ROCKS,
+                new ExcerptRoom(() -> Long.MAX_VALUE, 0, Scheduler.SYSTEM), Scheduler.SYSTEM);
     }
 
     /** Takes a directory, the number of streams, the events in a batch, and the bytes of an event. */
@@ -81,6 +87,10 @@ public final class StoreReads implements StoreReports, AutoCloseable {
             reads.awaitIndex();
             reads.measure(streams);
         }
+        print("bytes of the excerpts for an event",
+                (double) StoreFiles.bytesBelow(directory.resolve(StreamExcerpts.DIRECTORY)) / streams / EVENTS);
+        print("bytes of the index for an event",
+                (double) StoreFiles.bytesBelow(directory.resolve(StreamIndex.DIRECTORY)) / streams / EVENTS);
     }
 
     private void fill(int streams, int batchEvents, int bytes) throws InterruptedException {
@@ -124,19 +134,21 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         }
     }
 
-    private void measure(int streams) {
+    private void measure(int streams) throws InterruptedException {
         // The first replay also brings the files into the system's cache.
         read("account-*", 1, streams * EVENTS);
         long begunNanos = System.nanoTime();
         read("account-*", 1, streams * EVENTS);
         print("replay a prefix of all streams, ns an event", (double) (System.nanoTime() - begunNanos) / found);
-        // Instance 1 has no value, and the cache serves only reads from the log's first instance.
-        time("read a stream past the cache", () -> read("account-" + random.nextInt(streams), 2, EVENTS));
-        int hot = Math.min(streams, HOT_STREAMS);
-        for (int stream = 0; stream < hot; stream++) {
-            read("account-" + stream, 1, EVENTS);
+        time("read a stream from its batches", () -> read("account-" + random.nextInt(streams), 1, EVENTS));
+        begunNanos = processorNanos();
+        excerpts.start();
+        while (excerpts.lastCopied() < log.last()) {
+            Thread.sleep(10);
         }
-        time("read a stream again", () -> read("account-" + random.nextInt(hot), 1, EVENTS));
+        print("excerpt an event, us of processor", (processorNanos() - begunNanos) / 1e3 / streams / EVENTS);
+        log.excerptBy(excerpts);
+        time("read a stream from its excerpts", () -> read("account-" + random.nextInt(streams), 1, EVENTS));
         time("read a stream in the last 10 instances",
                 () -> read("account-" + random.nextInt(streams), Math.max(1, log.last() - 9), 0));
         time("replay a prefix of 111 streams", () -> read("account-" + (streams / 100 - 1) + "*", 1, 111 * EVENTS));
@@ -153,16 +165,18 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         }
     }
 
-    /** Prints the median of five turns. */
+    /** Prints the median of the last five of fifteen turns, in processor time of this thread. */
     private static void time(String what, Runnable read) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         double[] micros = new double[5];
-        for (int turn = 0; turn < micros.length; turn++) {
+        for (int turn = 0; turn < 3 * micros.length; turn++) {
             long begunNanos = System.nanoTime();
+            long usedNanos = threads.getCurrentThreadCpuTime();
             long reads = 0;
             for (; System.nanoTime() - begunNanos < TURN_NANOS; reads++) {
                 read.run();
             }
-            micros[turn] = (System.nanoTime() - begunNanos) / 1e3 / reads;
+            micros[turn % micros.length] = (threads.getCurrentThreadCpuTime() - usedNanos) / 1e3 / reads;
         }
         Arrays.sort(micros);
         print(what + ", us", micros[micros.length / 2]);
@@ -198,6 +212,7 @@ public final class StoreReads implements StoreReports, AutoCloseable {
 
     @Override
     public void close() {
+        excerpts.close();
         index.close();
         store.close();
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostedLearner {
 
     private static final String STORE_THREAD = "paxos-learner-storage";
-    private static final String INDEX_THREAD = "paxos-stream-index";
+    private static final String INDEX_THREADS = "paxos-stream-";
 
     private final Surroundings around;
     private final OpenedStore opened;
@@ -102,7 +102,7 @@ public final class HostedLearner {
         if (thread.name().equals(STORE_THREAD) && loop.posted() > posted) {
             afterReports(part.store().damage(), part.store().failure() != null);
         }
-        if (!thread.name().equals(INDEX_THREAD)) {
+        if (!thread.name().startsWith(INDEX_THREADS)) {
             checkpoints.checkChanges();
             around.copiesCheck().acted(host(), disk());
         }

@@ -1,6 +1,7 @@
 package io.synod.node.learner.call;
 
 import io.synod.backup.FileSum;
+import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +44,19 @@ final class BackupCopies {
     private final Map<String, Map<Path, FileSum>> unread = new HashMap<>();
     private final Set<String> locked = new HashSet<>();
 
-    /** @param area the directory for the copies; the files that an earlier process left there are deleted */
+    /** @param area the directory for the copies; the copies that an earlier process left there are deleted */
     BackupCopies(Path area, LongSupplier nanos) throws IOException {
         this.area = area;
         this.nanos = nanos;
-        StoreFiles.deleteTree(area);
+        if (Files.isDirectory(area)) {
+            try (Stream<Path> entries = Files.list(area)) {
+                for (Path left : entries.filter(entry -> !entry.endsWith(StreamExcerpts.DIRECTORY)).toList()) {
+                    StoreFiles.deleteTree(left);
+                }
+            }
+        } else {
+            Files.deleteIfExists(area);
+        }
     }
 
     /** Returns whether a text is a valid name for a copy. */

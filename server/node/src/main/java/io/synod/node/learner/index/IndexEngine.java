@@ -5,8 +5,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sorted keys and values of an {@link IndexTable}. Keys are in the order of their unsigned bytes. Nothing is
- * synced: after a crash the engine is at an earlier commit. One thread writes, and any may read until it is closed.
+ * The sorted keys and values of an {@link IndexTable} or an {@link ExcerptTable}. Keys are in the order of their
+ * unsigned bytes. No commit is synced: after a crash the engine is at an earlier commit. One thread writes, and any may
+ * read until it is closed.
  */
 public interface IndexEngine extends AutoCloseable {
 
@@ -66,6 +67,15 @@ public interface IndexEngine extends AutoCloseable {
 
     /** Frees the disk space of a deleted range where that is cheap. */
     void reclaim(byte[] from, byte[] end) throws IOException;
+
+    /** Makes all commits and deletions durable. */
+    void flush() throws IOException;
+
+    /**
+     * Flushes, and rewrites the files that have replaced or deleted records of a range. The former files are gone at
+     * the latest when the engine has been opened again.
+     */
+    void purge(byte[] from, byte[] end) throws IOException;
 
     @Override
     void close();

@@ -2,13 +2,16 @@ package io.synod.node.learner.index;
 
 import io.synod.storage.EngineFiles;
 import io.synod.storage.EngineVersion;
+import io.synod.storage.FileBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
@@ -19,7 +22,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** Keeps the records of a stream index in RocksDB, without a log of writes. */
+/** Keeps the records of a stream index or of excerpts in RocksDB, without a log of writes. */
 final class RocksIndexEngine implements IndexEngine {
 
     private static final long MEMTABLE_BYTES = 16L << 20;
@@ -89,6 +92,12 @@ final class RocksIndexEngine implements IndexEngine {
                 .setTableFormatConfig(
                         EngineVersion.portableTables().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
                                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
+        if (directory.endsWith(StreamExcerpts.DIRECTORY)) {
+            // Values lie as they are in all files. A purge rewrites the whole first level, so that level is small.
+            options.setCompressionType(CompressionType.NO_COMPRESSION).setLevelCompactionDynamicLevelBytes(true)
+                    .setMaxBytesForLevelBase(8 * MEMTABLE_BYTES)
+                    .setMaxOpenFiles(FileBudget.ofThisProcess().excerptFiles());
+        }
         try {
             db = RocksDB.open(options, directory.toString());
         } catch (RocksDBException e) {
@@ -154,6 +163,26 @@ final class RocksIndexEngine implements IndexEngine {
     public void reclaim(byte[] from, byte[] end) throws IOException {
         try {
             db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, end), false);
+        } catch (RocksDBException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public void flush() throws IOException {
+        try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
+            db.flush(wait);
+        } catch (RocksDBException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Nobody takes a snapshot, so a range that lies in one level has only the last version of each key. */
+    @Override
+    public void purge(byte[] from, byte[] end) throws IOException {
+        flush();
+        try (CompactRangeOptions alone = new CompactRangeOptions().setExclusiveManualCompaction(true)) {
+            db.compactRange(db.getDefaultColumnFamily(), from, end, alone);
         } catch (RocksDBException e) {
             throw failed(e);
         }

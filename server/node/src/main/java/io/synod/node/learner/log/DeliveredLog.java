@@ -4,8 +4,10 @@ import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.ValueRun;
+import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.record.LogPart;
+import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
@@ -92,7 +94,7 @@ public final class DeliveredLog {
     private volatile boolean closing;
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
     private volatile ReadFence.Epochs epochs = (consumer, epoch) -> {};
-    private volatile StreamCache streamCache;
+    private volatile Excerpts excerpts = Excerpts.NONE;
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
@@ -115,12 +117,26 @@ public final class DeliveredLog {
         this.erasures = new UnfinishedErasures(store.unfinishedErasures(), newErasures);
         this.last = store.stored();
         this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
-        this.streamCache = emptyCache();
     }
 
     /** Has filtered reads use an index. */
     public void selectBy(Function<StreamFilter, Selection> index) {
         selections = index;
+    }
+
+    /** Has reads of one stream take excerpts in place of whole instances. */
+    public void excerptBy(Excerpts source) {
+        excerpts = source;
+    }
+
+    Excerpts excerpts() {
+        return excerpts;
+    }
+
+    /** Returns whether an instance is known to be unreadable in the store. */
+    boolean isHole(long instance) {
+        StoreDamage damage = store.damage();
+        return damage != null && StoreDamage.holesOf(damage).contains(instance);
     }
 
     /** Sets the judge of the reads that carry a consumer's epoch. */
@@ -179,19 +195,6 @@ public final class DeliveredLog {
     private void beginErasure(long instance, Bytes batch) {
         store.beginErasure(instance, batch);
         erasures.begin(instance, batch);
-        forgetCachedStreams();
-    }
-
-    /**
-     * Drops all streams, since an erased value may belong to several. A reader takes the cache before the mask, so a
-     * reader with the former mask fills a cache that no later reader gets (rule E2).
-     */
-    public void forgetCachedStreams() {
-        streamCache = emptyCache();
-    }
-
-    private StreamCache emptyCache() {
-        return new StreamCache(this, 2 * Math.min(memoryBytes(), Runtime.getRuntime().maxMemory() / 8));
     }
 
     /** Returns the erasures whose values are only hidden from readers so far. */
@@ -336,6 +339,11 @@ public final class DeliveredLog {
         return Math.max(floor(), store.first());
     }
 
+    /** Returns the instance of the last snapshot that this process has skipped to; 0 if there is none. */
+    public long skippedTo() {
+        return skippedTo;
+    }
+
     private long floor() {
         long snapshot = skippedTo;
         return store.stored() < snapshot ? snapshot + 1 : 0;
@@ -351,7 +359,7 @@ public final class DeliveredLog {
         return last;
     }
 
-    /** Returns how many bytes of small instances fit into memory. The caches of streams are sized by it. */
+    /** Returns how many bytes of small instances fit into memory. The index of recent streams is sized by it. */
     public long memoryBytes() {
         return Math.min(bytesMax, instancesMax * SMALL_INSTANCE_BYTES);
     }
@@ -479,24 +487,19 @@ public final class DeliveredLog {
      */
     public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, Selection selection,
             ValueConsumer consumer) {
-        Bytes stream = selection.onlyStream();
-        return stream != null && from.index() == 0 && from.instance() == first()
-                ? streamCache.read(stream, from.instance(), valuesMax, readBytesMax, selection, consumer)
-                : scan(from, valuesMax, readBytesMax, selection, consumer);
-    }
-
-    /** Reads from the instances themselves. */
-    LogPosition scan(LogPosition from, int valuesMax, long readBytesMax, Selection selection, ValueConsumer consumer) {
-        long instance = firstWanted(from.instance(), selection);
+        ExcerptReader reader = new ExcerptReader(this, selection, false);
+        long instance = reader.firstFrom(from.instance(), valuesMax);
         int skipped = instance == from.instance() ? from.index() : 0;
         int valuesLeft = valuesMax;
         long bytesLeft = readBytesMax;
-        int instancesLeft = INSTANCES_A_READ;
         long lookedAt = 0;
-        for (Delivered delivered = get(instance); delivered != null; delivered =
-                instancesLeft > 0 && lookedAt < BYTES_A_READ ? following(instance, valuesLeft < valuesMax) : null) {
-            instancesLeft--;
-            lookedAt += delivered.batch().length();
+        for (int count = 0; count < INSTANCES_A_READ && lookedAt < BYTES_A_READ; count++) {
+            Delivered excerpt = reader.excerpt(instance, valuesLeft, bytesLeft);
+            Delivered delivered = excerpt != null ? excerpt : following(instance, valuesLeft < valuesMax);
+            if (delivered == null) {
+                break;
+            }
+            lookedAt += excerpt != null ? LogRecords.length(excerpt) : delivered.batch().length();
             long stamp = LogEntry.Timestamp.stampOf(delivered.batch());
             consumer.time(stamp);
             boolean isAdmitted = selection.admits(LogEntry.Timestamp.millisOf(stamp));
@@ -522,15 +525,13 @@ public final class DeliveredLog {
                     index++;
                 }
             }
-            instance = firstWanted(instance + 1, selection);
+            instance = reader.firstFrom(instance + 1, valuesLeft);
             skipped = 0;
+            if (excerpt != null && valuesLeft <= 0) {
+                break;
+            }
         }
         return new LogPosition(instance, skipped);
-    }
-
-    private long firstWanted(long instance, Selection selection) {
-        long end = last + 1;
-        return instance >= end ? instance : Math.min(selection.firstFrom(instance), end);
     }
 
     static void give(long instance, int index, ValueRun run, Bytes value, @Nullable LabeledValue labeled,

@@ -2,6 +2,7 @@ package io.synod.node.learner.log;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
+import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
@@ -32,13 +33,19 @@ public final class LogSearch {
         int valuesLeft = valuesMax;
         long bytesLeft = bytesMax;
         long lookedAt = 0;
+        ExcerptReader reader = new ExcerptReader(log, selection, true);
+        Delivered excerpt = null;
         long instance = Math.min(before.instance() - (before.index() == 0 ? 1 : 0), log.last());
         for (int left = DeliveredLog.INSTANCES_A_READ; left > 0
                 && lookedAt < DeliveredLog.BYTES_A_READ; left--, instance--) {
-            instance = selection.lastUpTo(instance);
+            instance = reader.lastUpTo(instance, valuesLeft);
+            if (excerpt != null && valuesLeft <= 0 && instance >= log.first()) {
+                break;
+            }
+            excerpt = reader.excerpt(instance, valuesLeft, bytesLeft);
             Delivered delivered;
             try {
-                delivered = retained(log, instance);
+                delivered = excerpt != null ? excerpt : retained(log, instance);
             } catch (RecordDamagedException e) {
                 if (valuesLeft == valuesMax) {
                     throw e;
@@ -49,7 +56,7 @@ public final class LogSearch {
                 // The log may have got earlier instances since, which this read has not seen.
                 return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
             }
-            lookedAt += delivered.batch().length();
+            lookedAt += excerpt != null ? LogRecords.length(excerpt) : delivered.batch().length();
             consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
             for (Found found : valuesOf(delivered, instance == before.instance() ? before.index() : Integer.MAX_VALUE)
                     .reversed()) {
