@@ -95,6 +95,7 @@ public final class DeliveredLog {
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
     private volatile ReadFence.Epochs epochs = (consumer, epoch) -> {};
     private volatile Excerpts excerpts = Excerpts.NONE;
+    private volatile InstanceRanges healed = InstanceRanges.NONE;
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
@@ -133,10 +134,15 @@ public final class DeliveredLog {
         return excerpts;
     }
 
-    /** Returns whether an instance is known to be unreadable in the store. */
-    boolean isHole(long instance) {
+    /** Says that a hole is about to be filled. Its source may have erased values that the excerpts still have. */
+    public synchronized void onHealing(InstanceRanges.Range hole) {
+        healed = healed.union(InstanceRanges.of(hole));
+    }
+
+    /** Returns whether an instance is known to be unreadable in the store, or was healed by this process. */
+    boolean isOrWasHole(long instance) {
         StoreDamage damage = store.damage();
-        return damage != null && StoreDamage.holesOf(damage).contains(instance);
+        return damage != null && damage.holes().contains(instance) || healed.contains(instance);
     }
 
     /** Sets the judge of the reads that carry a consumer's epoch. */

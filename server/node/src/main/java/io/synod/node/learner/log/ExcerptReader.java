@@ -63,7 +63,7 @@ final class ExcerptReader {
      */
     @Nullable
     Delivered excerpt(long instance, int valuesLeft, long bytesLeft) {
-        Delivered excerpt = turnTo(instance, valuesLeft) && !log.isHole(instance)
+        Delivered excerpt = turnTo(instance, valuesLeft) && !log.isOrWasHole(instance)
                 ? page.instances().getOrDefault(instance, Optional.empty()).orElse(null)
                 : null;
         return excerpt != null && excerpt.values() <= valuesLeft && LogRecords.length(excerpt) <= bytesLeft

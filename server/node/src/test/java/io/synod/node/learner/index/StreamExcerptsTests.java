@@ -367,8 +367,10 @@ class StreamExcerptsTests {
         assertThat(read("ann")).containsExactly("a");
         assertThatThrownBy(() -> read(select("ann"), LogPosition.atStartOf(2), 100))
                 .isInstanceOf(RecordDamagedException.class);
+        log.onHealing(new InstanceRanges.Range(4, 4));
+        stored.put(4L, Deliveries.of(4, Deliveries.run(Deliveries.SESSION, 1, 0, value("the peer's", "ann"))));
         hole = 0;
-        assertThat(read("ann")).containsExactly("a", "b", "c");
+        assertThat(read("ann")).containsExactly("a", "the peer's", "c");
     }
 
     @Test
