@@ -11,7 +11,6 @@ import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
-import io.synod.runtime.storage.Storage;
 import io.synod.storage.CommitTimes;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
