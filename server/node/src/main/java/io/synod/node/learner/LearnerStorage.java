@@ -2,6 +2,7 @@ package io.synod.node.learner;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.setup.LearnerRecovery;
+import io.synod.node.learner.index.ExcerptRoom;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
@@ -47,6 +48,7 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
                         platform.random()),
                 cutLimits::get, commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
         closeLater.accept(store::close);
+        ExcerptRoom.giveWayAtStart(configuration.directory(), store::freeBytes, configuration.freeBytesMin());
         LearnerRecovery recovery = store.recover();
         RetentionFiles files = RetentionFiles.open(configuration.directory(),
                 RetentionLimits.of(configuration.retention().configured()), store.stored() == 0);
