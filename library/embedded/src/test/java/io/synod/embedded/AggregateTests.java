@@ -144,6 +144,20 @@ class AggregateTests {
     }
 
     @Test
+    void t18ARepeatUnderAKeySeesWhatAnotherClientHasWritten() {
+        var _ = count("repeated");
+        log.append(Append.of("paid at noon").to("repeated").withKey("payment")).join();
+
+        assertThat(lists.update("repeated",
+                state -> state.size() > 1 ? Append.empty() : Append.of("paid at night").withKey("payment"))).isEmpty();
+    }
+
+    @Test
+    void aFunctionMayReadItsOwnStream() {
+        assertThat(lists.update("nested", _ -> Append.of("" + lists.read("nested").size()))).isPresent();
+    }
+
+    @Test
     void aStateThatCannotBeCopiedNamesTheRemedy() {
         Aggregate<Object, String> opaque = log.aggregate(new Object(), (state, _) -> state);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.Aggregate;
 import io.synod.Append;
 import io.synod.Codec;
 import io.synod.ConflictException;
@@ -170,6 +171,23 @@ class UpdateTests {
             assertThat(book(log, "seat-9")).isTrue();
             assertThat(log.streamNamed("seat-7").updateRetained(
                     history -> history.isComplete() ? Append.empty() : Append.of("checked"))).isPresent();
+        }
+    }
+
+    @Test
+    void t18ACommandGoesOnWhenRetentionHasPassedItsKeptState() {
+        try (Synod synod = open()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            Aggregate<Integer, String> counts = log.aggregate(0, (count, _) -> count + 1);
+            assertThat(counts.read("seat-9")).isZero();
+            assertThat(counts.read("seat-7")).isZero();
+            assertThat(book(log, "seat-7")).isTrue();
+            fillUntilDropped(log, "seat-7");
+
+            assertThatThrownBy(() -> counts.update("seat-7", _ -> Append.of("twice")))
+                    .isInstanceOf(LogGoneException.class);
+            assertThat(counts.update("seat-9", _ -> Append.of("booked"))).isPresent();
+            assertThat(counts.read("seat-9")).isOne();
         }
     }
 

@@ -49,7 +49,7 @@ public final class AggregateMachine<S, C> {
     public record Read<S>(@Nullable KeptState<S> after, long pauseNanosMax, long nanos) implements Step<S> {}
 
     /** The caller runs the function, and answers with {@link #onDecided}. */
-    public record Decide<S>(S state, long version) implements Step<S> {}
+    public record Decide<S>(S state) implements Step<S> {}
 
     /** The caller submits the append of its batch, and passes on the {@linkplain #onOutcome outcome}. */
     public record Send<S>(AtomicAppend append, KeptState<S> basis) implements Step<S> {}
@@ -108,6 +108,10 @@ public final class AggregateMachine<S, C> {
             this.isShared = isShared;
         }
 
+        boolean precedes(Command command) {
+            return sentNanos - command.calledNanos <= 0;
+        }
+
         /** A repeat under a key succeeds without writing, so only a read tells the state after it. */
         boolean hidesState() {
             return values == 0 || appends.getFirst().hasKey();
@@ -119,8 +123,6 @@ public final class AggregateMachine<S, C> {
     private final ArrayDeque<C> woken = new ArrayDeque<>(1);
     private @Nullable KeptState<S> kept;
     private boolean isStale;
-    /** Changes whenever the next command must decide on another state. */
-    private long version;
     private int conflicts;
 
     public AggregateMachine(String stream) {
@@ -164,7 +166,7 @@ public final class AggregateMachine<S, C> {
             join(command, last);
             return new Wait<>();
         }
-        return new Decide<>(last == null ? known.state() : last.state, version);
+        return new Decide<>(last == null ? known.state() : last.state);
     }
 
     /** Writers that collide twice in a row must get out of step. */
@@ -205,7 +207,6 @@ public final class AggregateMachine<S, C> {
 
     /** A batch that is under way still gets its outcome, but no later one rests on it. */
     private void dropBatches(long nowNanos) {
-        version++;
         for (Batch batch = batches.poll(); batch != null; batch = batches.poll()) {
             if (!batch.isSent) {
                 batch.commands.forEach(command -> release(command, retry(command, null, nowNanos)));
@@ -221,14 +222,26 @@ public final class AggregateMachine<S, C> {
      */
     public void onDecided(Command command, Decide<S> step, @Nullable AtomicAppend append, S after, long nowNanos) {
         command.declined = append == null ? step.state : null;
-        command.prefersRead |= append == null;
-        if (step.version != version) {
+        command.prefersRead |= append == null || append.hasKey();
+        if (isOvertaken(step)) {
             command.end = retry(command, null, nowNanos);
-        } else if (append != null) {
+        } else if (append != null && !escapesCondition(command, append)) {
             add(command, append, after);
         } else if (!batches.isEmpty()) {
             join(command, batches.getLast());
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a read that finds nothing new keeps the state's object
+    private boolean isOvertaken(Decide<S> step) {
+        Batch last = batches.peekLast();
+        return last == null ? kept == null || isStale || kept.state() != step.state
+                : last.hidesState() || last.state != step.state;
+    }
+
+    /** A used key is judged before the condition (rule T4), which therefore may not notice an outdated state. */
+    private boolean escapesCondition(Command command, AtomicAppend append) {
+        return append.hasKey() && Objects.requireNonNull(kept).mayMissValueBefore(command.calledNanos);
     }
 
     private void add(Command command, AtomicAppend append, S after) {
@@ -248,7 +261,6 @@ public final class AggregateMachine<S, C> {
         batch.values += append.values().size();
         batch.bytes += bytes;
         batch.state = after;
-        version++;
         join(command, batch);
         command.append = append;
     }
@@ -283,7 +295,7 @@ public final class AggregateMachine<S, C> {
 
     /** Another client's value may follow an append that was sent before the call, and precede the call. */
     private boolean leavesOpen(Batch batch, ValueOutcome.@Nullable Decided at, Command declining) {
-        return at == null || batch.sentNanos - declining.calledNanos <= 0;
+        return at == null || batch.precedes(declining);
     }
 
     private void advance(Batch batch, ValueOutcome.@Nullable Decided at, long nowNanos) {
@@ -295,6 +307,10 @@ public final class AggregateMachine<S, C> {
         }
         kept = new KeptState<>(batch.state, at.log(), new LogPosition(at.instance(), at.index() + batch.values),
                 before.checked(), before.checkedNanos(), batch.sentNanos);
+        wakeSender();
+    }
+
+    private void wakeSender() {
         if (!batches.isEmpty()) {
             woken.add(batches.getFirst().commands.getFirst().caller);
         }
@@ -312,15 +328,23 @@ public final class AggregateMachine<S, C> {
         if (isGone || isConflict(outcome)) {
             return retry(command, outcome, nowNanos);
         }
-        RefusalReason refusal =
-                outcome instanceof AppendOutcome.Submitted(ValueOutcome.Refused refused) ? refused.reason() : null;
-        boolean isUnknown = refusal == null && outcome instanceof AppendOutcome.Submitted;
-        // Another command's values, or a trace, may be the cause of a refusal.
-        if (isUnknown || command.isAlone || batch.appends.size() == 1 && refusal != RefusalReason.TOO_LARGE) {
+        // Another command's values may be the cause of any refusal.
+        if (isUnknown(outcome) || command.isAlone || (batch.appends.size() == 1 && !mayBeOwnDoing(outcome))) {
             return new End<>(outcome);
         }
         command.isAlone = true;
         return retry(command, outcome, nowNanos);
+    }
+
+    private static boolean isUnknown(AppendOutcome outcome) {
+        return outcome instanceof AppendOutcome.Submitted(ValueOutcome told) && !(told instanceof ValueOutcome.Refused);
+    }
+
+    /** Returns whether the kept position, a decision on an outdated state, or a trace may have caused a refusal. */
+    private static boolean mayBeOwnDoing(AppendOutcome outcome) {
+        return outcome instanceof AppendOutcome.Submitted(ValueOutcome.Refused refused)
+                ? refused.reason() == RefusalReason.TOO_LARGE
+                : outcome instanceof AppendOutcome.Impossible why && why.obstacle() != Obstacle.UNAVAILABLE;
     }
 
     /** Returns null if the command has time left to decide again. */

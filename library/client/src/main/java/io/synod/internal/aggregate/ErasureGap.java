@@ -13,6 +13,11 @@ import io.synod.role.Deterministic;
 @Deterministic
 public record ErasureGap(LogId log, long from, long end, long askedNanos) {
 
+    /** Returns the gap that a first question extends. The log before a state's check may have erasures. */
+    public static ErasureGap emptyAt(KeptState<?> kept) {
+        return new ErasureGap(kept.log(), kept.checked(), kept.checked(), kept.checkedNanos());
+    }
+
     /**
      * Returns the gap after a linearizable read from this gap's end.
      *

@@ -42,9 +42,7 @@ public final class ErasureWatch {
             }
         }
         long nanos = System.nanoTime();
-        // The log before the state's check may have erasures, so the first gap begins there.
-        ErasureGap before =
-                Objects.requireNonNullElse(gap, new ErasureGap(kept.log(), kept.checked(), kept.checked(), nanos));
+        ErasureGap before = Objects.requireNonNullElse(gap, ErasureGap.emptyAt(kept));
         ErasureGap after = null;
         try {
             LogPage page = pages.probe(before.log(), before.end());

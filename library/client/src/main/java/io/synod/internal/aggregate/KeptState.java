@@ -16,7 +16,11 @@ public record KeptState<S>(S state, LogId log, LogPosition next, long checked, l
 
     /** Returns where a read must begin to meet every value and every erasure that the state may lack. */
     public LogPosition readFrom() {
-        return checked <= next.instance() ? LogPosition.atStartOf(checked) : next;
+        return outrunsCheck() ? LogPosition.atStartOf(checked) : next;
+    }
+
+    private boolean outrunsCheck() {
+        return checked <= next.instance();
     }
 
     boolean mayMissErasureBefore(long nanos) {

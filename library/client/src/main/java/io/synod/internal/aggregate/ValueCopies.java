@@ -5,6 +5,7 @@ import io.synod.internal.state.reflect.Declarations;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class ValueCopies {
             case Optional<?> optional -> optional.map(this::copy);
             case SortedMap<?, ?> map -> fill(map, new TreeMap<>(map.comparator()));
             case Map<?, ?> map -> fill(map, new LinkedHashMap<>());
+            case EnumSet<?> set -> set.clone();
             case SortedSet<?> set -> fill(set, new TreeSet<>(set.comparator()));
             case Set<?> set -> fill(set, new LinkedHashSet<>());
             case Collection<?> list -> fill(list, new ArrayList<>(list.size()));
@@ -58,8 +60,10 @@ public final class ValueCopies {
 
     @SuppressWarnings("unchecked") // the target is empty, and has the order of the source
     private Object fill(Object source, Object target) {
-        if (Modifier.isPublic(source.getClass().getModifiers()) && !source.getClass().isInstance(target)) {
-            throw new IllegalArgumentException("a " + source.getClass().getName() + " is copied only as a field");
+        Class<?> type = source.getClass();
+        // Only the hidden classes of the JDK cannot be the type of a state.
+        if ((Modifier.isPublic(type.getModifiers()) || type.getClassLoader() != null) && !type.isInstance(target)) {
+            throw new IllegalArgumentException("a " + type.getName() + " is copied only as a field");
         }
         if (source instanceof Map<?, ?> map) {
             map.forEach((key, held) -> ((Map<@Nullable Object, @Nullable Object>) target).put(copy(key), copy(held)));
