@@ -43,6 +43,12 @@ final class Answers {
         submitted.calls.add(call);
     }
 
+    /** Returns whether a value was submitted, and not refused. */
+    boolean mayExist(String id) {
+        Submitted.Member member = values.get(id);
+        return member != null && member.submitted().copiesMax() > 0;
+    }
+
     private Submitted register(Write write) {
         Submitted submitted = new Submitted(write);
         for (int index = 0; index < write.values().size(); index++) {

@@ -31,6 +31,7 @@ public final class History {
     private final Map<String, List<ObjectCall>> objects = new LinkedHashMap<>();
     private final Map<String, List<LockCall>> locks = new LinkedHashMap<>();
     private final Map<Write.Consumer, Owners> owners = new LinkedHashMap<>();
+    private final List<CommandCall> commands = new ArrayList<>();
     private long recoveryBegan = Clock.NEVER;
 
     /**
@@ -111,6 +112,15 @@ public final class History {
         }
     }
 
+    /** Records that a command of an aggregate is called. */
+    public CommandCall command(String caller, String stream) {
+        synchronized (clock) {
+            CommandCall call = new CommandCall(clock, caller, stream);
+            commands.add(call);
+            return call;
+        }
+    }
+
     /** Records an update of a {@linkplain ObjectCall register}. No other update of the object may have the id. */
     public ObjectCall update(String caller, String object, String id) {
         return call(caller, object, id);
@@ -178,6 +188,9 @@ public final class History {
         ConsumerJudge.judge(content, known, erasures, violations);
         answers.reads.stream().filter(read -> read.log.equals(content.log.id))
                 .forEach(read -> ReadJudge.judge(read, content, known, logs, erasures, violations));
+        if (!commands.isEmpty()) {
+            commands.forEach(new CommandJudge(content, known, logs, answers, violations)::judge);
+        }
         objects.forEach((object, calls) -> ObjectJudge.judge(object, calls, content, logs, violations));
         locks.forEach((lock, calls) -> LockJudge.judge(Promise.LOCK, lock, calls, content, logs, violations));
         owners.values().forEach(one -> new OwnerJudge(one, content, logs, erasures, violations).judge());

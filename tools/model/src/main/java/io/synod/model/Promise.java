@@ -21,6 +21,11 @@ public enum Promise {
     COMPLETE_READ,
     /** A linearizable read returns every selected value that was known when the read began. */
     LINEARIZABLE_READ,
+    /**
+     * A command of an aggregate writes directly after the values of its state. A decision counts only on a state that
+     * its stream has had, with every value that was known when the command was called.
+     */
+    COMMAND,
     /** Each call of a replicated object takes effect once, at a moment between the call and its answer. */
     LINEARIZABLE_OBJECT,
     /** A lock has one holder at a time, and each holder has a higher fencing number than all earlier holders. */
@@ -38,8 +43,8 @@ public enum Promise {
     GENERATION,
     /**
      * A value is erased only if an erasure reaches it, and it keeps its place and its streams. A learner that has
-     * delivered the erasure gives its bytes to nobody. No update that is called after the erasure was acknowledged
-     * decides on the value.
+     * delivered the erasure gives its bytes to nobody. No update or command that is called after the erasure was
+     * acknowledged decides on the value.
      */
     ERASURE
 }

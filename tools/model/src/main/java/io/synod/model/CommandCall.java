@@ -1,0 +1,55 @@
+package io.synod.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One command of an aggregate whose state is the list of the ids of its stream's values. Such a state names neither a
+ * log nor places, and may have values that are yet to be written. Thread-safe.
+ */
+public final class CommandCall {
+
+    record Decision(List<String> state, @Nullable String firstValue, long made) {}
+
+    final String stream;
+    final long began;
+    final List<Decision> decisions = new ArrayList<>(1);
+    long confirmed = Clock.NEVER;
+
+    private final Clock clock;
+    private final String caller;
+
+    CommandCall(Clock clock, String caller, String stream) {
+        this.clock = clock;
+        this.caller = caller;
+        this.stream = stream;
+        this.began = clock.tick();
+    }
+
+    /**
+     * The command's function was given a state.
+     *
+     * @param firstValue the id of the first value that it appends to the stream; null for none. Record that write too
+     */
+    public void decided(List<String> state, @Nullable String firstValue) {
+        synchronized (clock) {
+            decisions.add(new Decision(List.copyOf(state), firstValue, clock.tick()));
+        }
+    }
+
+    /** The caller was told that the last decision counts, whether or not that writes anything. */
+    public void confirmed() {
+        synchronized (clock) {
+            if (decisions.isEmpty()) {
+                throw new IllegalStateException(this + " has decided nothing");
+            }
+            confirmed = clock.tick();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "a command of " + caller + " on " + stream;
+    }
+}
