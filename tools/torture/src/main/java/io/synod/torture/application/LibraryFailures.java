@@ -5,6 +5,7 @@ import io.synod.DeniedException;
 import io.synod.LogGoneException;
 import io.synod.RefusedException;
 import io.synod.SynodException;
+import io.synod.UnknownOutcomeException;
 import io.synod.torture.application.Outcome.Kind;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
@@ -46,6 +47,14 @@ final class LibraryFailures {
         CallFailure told = new CallFailure(kind, failure.toString());
         told.initCause(failure);
         return told;
+    }
+
+    /** An update or a command promises that its append is not in the log, unless it says that this is unknown. */
+    static Outcome ofUpdate(RuntimeException thrown) {
+        Outcome failed = of(thrown).outcome();
+        return failed.kind() == Kind.UNKNOWN && !(thrown instanceof UnknownOutcomeException)
+                ? Outcome.failed(Kind.REFUSED, failed.why())
+                : failed;
     }
 
     /** Says what it means that a copy of an object has stopped for a reason. */

@@ -38,6 +38,7 @@ public final class LocalApplication implements Application, AutoCloseable {
     private final Synod synod;
     private final Log<String> log;
     private final Subscriptions subscriptions;
+    private final LocalAggregate aggregate;
     private final OpenCopy<Replicated<Register>> register;
     private final OpenCopy<Locks> locks;
     /** The leases that were not released, by their fencing numbers. */
@@ -52,6 +53,7 @@ public final class LocalApplication implements Application, AutoCloseable {
         this.synod = synod;
         this.log = synod.log(Codec.TEXT).withErased();
         this.subscriptions = new Subscriptions(log);
+        this.aggregate = new LocalAggregate(log);
         this.register = new OpenCopy<>(synod, REGISTER,
                 () -> synod.replicate(REGISTER, Register.class, new Register.InMemory()), Replicated::close);
         this.locks = new OpenCopy<>(synod, LOCKS, () -> new Locks(synod, LOCKS), Locks::close);
@@ -74,14 +76,21 @@ public final class LocalApplication implements Application, AutoCloseable {
         if (write.values().size() == 1 && first.streams().isEmpty() && write.conditions().isEmpty()) {
             return key == null ? log.append(Payload.of(first.id())) : log.append(Payload.of(first.id()), key);
         }
+        Append<String> append = appendOf(write);
+        for (Write.Condition condition : write.conditions()) {
+            append = append.ifUnchanged(condition.stream(), positionOf(new Mark(logId, condition.unchangedSince())));
+        }
+        return log.append(append);
+    }
+
+    /** Returns the values and the key of a write. */
+    static Append<String> appendOf(Write write) {
         Append<String> append = Append.empty();
         for (Write.Value value : write.values()) {
             append = append.and(Payload.of(value.id())).to(value.streams().toArray(String[]::new));
         }
-        for (Write.Condition condition : write.conditions()) {
-            append = append.ifUnchanged(condition.stream(), positionOf(new Mark(logId, condition.unchangedSince())));
-        }
-        return log.append(key == null ? append : append.withKey(key));
+        String key = write.key();
+        return key == null ? append : append.withKey(key);
     }
 
     private static Outcome outcomeOf(CompletableFuture<Position> future) throws InterruptedException {
@@ -128,6 +137,11 @@ public final class LocalApplication implements Application, AutoCloseable {
         }
         run.decide(decision, id);
         return run.next();
+    }
+
+    @Override
+    public Ended command(String stream, Decision decision, Write write) {
+        return aggregate.command(stream, decision, write);
     }
 
     private LogStream<String> viewOf(Selection selection) {

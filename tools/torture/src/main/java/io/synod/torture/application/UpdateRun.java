@@ -3,7 +3,6 @@ package io.synod.torture.application;
 import io.synod.Append;
 import io.synod.LogStream;
 import io.synod.Position;
-import io.synod.UnknownOutcomeException;
 import io.synod.torture.application.StreamCalls.Decision;
 import io.synod.torture.application.StreamCalls.Form;
 import io.synod.torture.application.StreamCalls.Step;
@@ -55,11 +54,7 @@ final class UpdateRun implements AutoCloseable {
         } catch (Declined _) {
             return endedAs(Decision.THROW, null);
         } catch (RuntimeException e) {
-            Outcome failed = LibraryFailures.of(e).outcome();
-            // An update promises that its append is not in the log after any other exception.
-            return failed.kind() == Outcome.Kind.UNKNOWN && !(e instanceof UnknownOutcomeException)
-                    ? Outcome.failed(Outcome.Kind.REFUSED, failed.why())
-                    : failed;
+            return LibraryFailures.ofUpdate(e);
         }
     }
 

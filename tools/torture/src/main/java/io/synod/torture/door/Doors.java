@@ -134,6 +134,7 @@ public final class Doors implements AutoCloseable {
         addLibraryReaders(kind, name, turn, host);
         for (int i = 0; i < UPDATERS_A_CONNECTION; i++) {
             add(kind + " updates", name + "-update-" + i, user -> new UpdateDoor(user, host));
+            add(kind + " commands", name + "-command-" + i, user -> new AggregateDoor(user, host));
         }
         if (consumes) {
             add(kind + " consumer", name + "-consumer",

@@ -37,6 +37,12 @@ class RemoteApplicationTests {
                     Outcome.Kind.CONFLICT);
             assertThat(application.read(Selection.of("seat"), start).items()).extracting(LogCalls.Item::id)
                     .containsExactly("a");
+            CommandCalls.Ended ended =
+                    application.command("seat", StreamCalls.Decision.APPEND, Write.of(Write.Value.of("c", "seat")));
+            assertThat(ended.outcome()).extracting(Outcome::kind).isEqualTo(Outcome.Kind.ACKNOWLEDGED);
+            assertThat(application.command("seat", StreamCalls.Decision.THROW, bid("d", start)))
+                    .isEqualTo(new CommandCalls.Ended(List.of(List.of("a", "c")), null));
+
             assertThat(application.update("u").count()).isOne();
             application.closeRegister();
             assertThat(application.query().id()).isEqualTo("u");
