@@ -31,7 +31,7 @@ public final class Writes implements ClusterListener {
      * An append as it is submitted, and as the history knows it.
      *
      * @param log the log that the append's positions belong to; {@link LogId#UNKNOWN} if the caller names none
-     * @param write null for an append without values, which the history cannot see
+     * @param write null if the caller records the values itself, or the history cannot see them
      */
     public record Append(AtomicAppend append, @Nullable String key, LogId log, @Nullable Write write) {}
 
@@ -105,7 +105,7 @@ public final class Writes implements ClusterListener {
         });
     }
 
-    private WriteCall begin(String caller, Write write) {
+    WriteCall begin(String caller, Write write) {
         WriteCall call = history.write(caller, write);
         if (write.key() != null) {
             keyedCalls.add(new KeyedCall(write.key(), call));
@@ -113,7 +113,7 @@ public final class Writes implements ClusterListener {
         return call;
     }
 
-    private static void end(WriteCall call, ValueOutcome outcome) {
+    static void end(WriteCall call, ValueOutcome outcome) {
         switch (outcome) {
             case ValueOutcome.Decided(LogId in, long instance, int index) ->
                     call.acknowledged(in.toString(), new Place(instance, index < 0 ? Place.INDEX_UNKNOWN : index));

@@ -16,6 +16,7 @@ import io.synod.simulation.call.LastConsumer;
 import io.synod.simulation.call.LearnerRequests;
 import io.synod.simulation.call.LogWitness;
 import io.synod.simulation.call.Reads;
+import io.synod.simulation.call.SimulatedAggregate;
 import io.synod.simulation.call.StreamConsumer;
 import io.synod.simulation.call.StreamReader;
 import io.synod.simulation.call.StreamUpdater;
@@ -60,6 +61,7 @@ public final class Workload implements ClusterListener {
     private final EventQueue events;
     private final SeededRandom random;
     private final ClientHost.Shared shared;
+    private final FaultCounters faults;
     private final Writes writes;
     private final Reads reads;
     private final ValueMaker values;
@@ -75,6 +77,7 @@ public final class Workload implements ClusterListener {
         this.cluster = cluster;
         this.events = events;
         this.random = random;
+        this.faults = faults;
         History history = cluster.history();
         LearnerRequests learners = new LearnerRequests(cluster.learnerStores().http());
         SessionChannels channels = new SessionChannels(events, cluster.learnerStores().http(), random.fork("channels"));
@@ -108,6 +111,9 @@ public final class Workload implements ClusterListener {
         client.add(user);
         if (owned != null) {
             owned.install(client, random.fork("owners"));
+        }
+        if (options.mix() == Mix.AGGREGATES) {
+            client.add(new SimulatedAggregate(client, events, reads, writes, faults.commands, random.fork("commands")));
         }
         if (options.load().streams() > 0) {
             client.add(new StreamReader(client, reads, random.fork("reader")));

@@ -105,7 +105,7 @@ public record ClusterOptions(
             case CRASHES, DUELS -> 2;
             case REJOINS -> random.between(2, 3);
             case BROAD, CONNECTIONS, FULL, MEMBERS, OPERATIONS, RECOVERIES, SESSIONS, SNAPSHOTS, STORES, ERASURES,
-                    HISTORY, OWNERS, STREAMS, TIGHT ->
+                    AGGREGATES, HISTORY, OWNERS, STREAMS, TIGHT ->
                     random.pick(1, 2, 2, 3);
         };
         int learners = mix == Mix.FORMING ? 1

@@ -2,6 +2,8 @@ package io.synod.simulation.option;
 
 /** Which part of the space of options seeds are drawn from. */
 public enum Mix {
+    /** Runs like those of {@link #ERASURES}, in which all clients run commands of aggregates on the same streams. */
+    AGGREGATES,
     /** Everything, each fault and each operation on its own; in a tenth of the seeds as {@link #OPERATIONS}. */
     BROAD,
     /** Runs of several other mixes at the newest protocol level, in which applications write by URL. */

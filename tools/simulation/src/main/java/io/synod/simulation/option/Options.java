@@ -41,6 +41,11 @@ public record Options(
                     Mix.RECOVERIES, Mix.SNAPSHOTS, Mix.STREAMS));
             return other.as(mix, other.members.atNewestLevel());
         }
+        if (mix == Mix.AGGREGATES) {
+            Options other = draw(seed, random.pick(Mix.ERASURES, Mix.ERASURES, Mix.ERASURES, Mix.SNAPSHOTS));
+            return new Options(seed, mix, other.faultyNanos, other.cluster, other.network, other.disk, other.faults,
+                    other.learnerFaults, other.load.light(), other.members.atNewestLevel(), ApplicationOptions.NONE);
+        }
         if (mix == Mix.OWNERS) {
             Options other = draw(seed, random.pick(Mix.ERASURES, Mix.SNAPSHOTS, Mix.STREAMS, Mix.STREAMS, Mix.STREAMS));
             return other.as(mix, other.members);

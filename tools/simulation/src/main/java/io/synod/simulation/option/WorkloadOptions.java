@@ -59,6 +59,12 @@ public record WorkloadOptions(
                                 * (mix == Mix.SNAPSHOTS ? 10 : 1));
     }
 
+    /** Returns this load with so few values that erasures mostly hit the streams of other applications. */
+    WorkloadOptions light() {
+        return new WorkloadOptions(Pattern.STEADY, 8 * intervalNanosMean, burstMax, VALUE_BYTES_MIN, deadlineNanos,
+                idleNanos, keyedShare, 0, streams, erasureNanosMean);
+    }
+
     private static boolean usesStreams(SeededRandom random, Mix mix) {
         return mix.isAboutStreams()
                 || (mix == Mix.BROAD || mix == Mix.OPERATIONS || mix == Mix.TIGHT) && random.chance(0.6);

@@ -51,6 +51,8 @@ public final class FaultCounters {
     public final Map<String, Long> connections = new TreeMap<>();
     /** How often each kind of thing has happened to the owners of a consumer. */
     public final Map<String, Long> owners = new TreeMap<>();
+    /** How often each kind of thing has happened to the commands of aggregates. */
+    public final Map<String, Long> commands = new TreeMap<>();
     /** How often each kind of thing has happened to the stored history. */
     public final Map<String, Long> history = new TreeMap<>();
     public final ErasureCounters erasures = new ErasureCounters();
@@ -111,6 +113,7 @@ public final class FaultCounters {
         formerLogs.add(other.formerLogs);
         other.connections.forEach((what, count) -> connections.merge(what, count, Long::sum));
         other.owners.forEach((what, count) -> owners.merge(what, count, Long::sum));
+        other.commands.forEach((what, count) -> commands.merge(what, count, Long::sum));
         other.history.forEach((what, count) -> history.merge(what, count, Long::sum));
         erasures.add(other.erasures);
     }
@@ -133,6 +136,7 @@ public final class FaultCounters {
                 + (formerLogs.members == 0 ? "" : "; " + formerLogs)
                 + (connections.isEmpty() ? "" : "; connections: " + connections)
                 + (owners.isEmpty() ? "" : "; owners: " + owners)
+                + (commands.isEmpty() ? "" : "; commands: " + commands)
                 + (history.isEmpty() ? "" : "; history: " + history)
                 + (erasures.passes == 0 ? "" : "; " + erasures);
     }

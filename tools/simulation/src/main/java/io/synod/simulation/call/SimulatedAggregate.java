@@ -1,0 +1,166 @@
+package io.synod.simulation.call;
+
+import io.synod.internal.aggregate.AggregateMachine;
+import io.synod.internal.aggregate.ErasureGap;
+import io.synod.internal.aggregate.KeptState;
+import io.synod.model.Selection;
+import io.synod.model.Write;
+import io.synod.protocol.LogPosition;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.simulation.world.EventQueue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls bursts of {@linkplain SimulatedCommand commands} on a few streams that all clients share. It keeps what the
+ * commands of one client share in the library: a machine and a queue for each stream, and the {@link ErasureGap}.
+ */
+public final class SimulatedAggregate implements Application {
+
+    private static final int OPEN_MAX = 12;
+    /** Retention makes old streams useless, so the clients move on to new ones. */
+    private static final long GENERATION_NANOS = 8_000_000_000L;
+    private static final long BURST_NANOS_MAX = 100_000_000L;
+
+    /** What the client has of one stream. */
+    static final class Kept {
+
+        final String stream;
+        final AggregateMachine<List<String>, SimulatedCommand> machine;
+        /** The first of these commands may read and decide. */
+        final Queue<SimulatedCommand> turns = new ArrayDeque<>();
+        int appendsUnderWay;
+
+        Kept(String stream) {
+            this.stream = stream;
+            this.machine = new AggregateMachine<>(stream);
+        }
+    }
+
+    final ClientHost host;
+    final Writes writes;
+    final SeededRandom random;
+    /** The last acknowledged write under a key, by its stream. Later commands repeat it. */
+    final Map<String, Write> keyed = new HashMap<>();
+
+    private final EventQueue events;
+    private final Reads reads;
+    private final Map<String, Long> counts;
+    private final long intervalNanosMean;
+    private final Map<String, Kept> streams = new HashMap<>();
+    private final List<SimulatedCommand> open = new ArrayList<>();
+    private final List<Consumer<Boolean>> asking = new ArrayList<>();
+    private @Nullable ErasureGap gap;
+    private boolean isResting;
+
+    /** @param counts takes how often each kind of thing has happened */
+    public SimulatedAggregate(ClientHost host, EventQueue events, Reads reads, Writes writes, Map<String, Long> counts,
+            SeededRandom random) {
+        this.host = host;
+        this.events = events;
+        this.reads = reads;
+        this.writes = writes;
+        this.counts = counts;
+        this.random = random;
+        this.intervalNanosMean = random.logBetween(100_000_000L, 600_000_000L);
+    }
+
+    @Override
+    public void started() {
+        host.after(1 + random.exponential(intervalNanosMean), () -> {
+            if (!isResting) {
+                String stream = "account-" + events.nowNanos() / GENERATION_NANOS + "-" + random.pick(0, 0, 0, 1, 2);
+                for (int left = random.pick(1, 1, 3, 6); left > 0; left--) {
+                    host.after(random.logBetween(100_000, BURST_NANOS_MAX), () -> call(stream));
+                }
+                started();
+            }
+        });
+    }
+
+    private void call(String stream) {
+        if (random.chance(0.01)) {
+            // The library may drop a machine while commands use it.
+            streams.remove(stream);
+        }
+        if (!isResting && open.size() < OPEN_MAX) {
+            SimulatedCommand command = new SimulatedCommand(this, streams.computeIfAbsent(stream, Kept::new));
+            open.add(command);
+            command.goOn();
+        }
+    }
+
+    void onEnded(SimulatedCommand command, String how) {
+        open.remove(command);
+        count(how);
+    }
+
+    void count(String what) {
+        counts.merge(what, 1L, Long::sum);
+    }
+
+    @Nullable
+    ErasureGap gap() {
+        return gap;
+    }
+
+    /** Extends the gap or waits for the question that is under way, and tells whether an answer has come. */
+    void askErasures(String stream, KeptState<?> kept, Consumer<Boolean> then) {
+        asking.add(then);
+        if (asking.size() > 1) {
+            count("shared question");
+            return;
+        }
+        long nanos = host.nowNanos();
+        ErasureGap before = gap == null ? ErasureGap.emptyAt(kept) : gap;
+        read(stream, new Position(before.log(), LogPosition.atStartOf(before.end())), answer -> {
+            gap = answer instanceof Answer.Ok<Reads.Page>(Reads.Page page)
+                    ? before.after(page.log(), page.delivered(), page.mayPassErasure(), nanos)
+                    : null;
+            asking.forEach(waiter -> waiter.accept(gap != null));
+            asking.clear();
+        });
+    }
+
+    /** Reads linearizably at any learner. */
+    void read(String stream, @Nullable Position from, Consumer<Answer<Reads.Page>> then) {
+        List<Integer> learners = host.learners();
+        reads.read(host, learners.get(random.between(0, learners.size() - 1)), Selection.of(stream), from, true, then);
+    }
+
+    @Override
+    public void down() {
+        streams.clear();
+        open.clear();
+        asking.clear();
+        gap = null;
+    }
+
+    @Override
+    public void rest() {
+        isResting = true;
+    }
+
+    boolean isResting() {
+        return isResting;
+    }
+
+    /** The cluster may owe no outcome of an append. Every command that waits for none must end. */
+    @Override
+    public @Nullable String openCalls() {
+        return open.stream().filter(command -> command.kept.appendsUnderWay == 0).findFirst()
+                .map(command -> command + " has not ended").orElse(null);
+    }
+
+    @Override
+    public String toString() {
+        return "an aggregate at " + host.host();
+    }
+}

@@ -1,0 +1,263 @@
+package io.synod.simulation.call;
+
+import io.synod.internal.aggregate.AggregateMachine;
+import io.synod.internal.aggregate.KeptState;
+import io.synod.internal.read.ReadResult;
+import io.synod.model.CommandCall;
+import io.synod.model.Write;
+import io.synod.model.WriteCall;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
+import io.synod.simulation.learner.Answer;
+import io.synod.simulation.learner.Refusal;
+import io.synod.simulation.random.SeededRandom;
+import io.synod.submission.outcome.AppendOutcome;
+import io.synod.submission.outcome.ValueOutcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the steps of an {@link AggregateMachine} for one command, as a thread of an application does. Time passes
+ * between all steps, and a command that waits goes on only when the machine wakes it. The history gets what the
+ * application sees, and nothing of the appends that the machine makes of it.
+ */
+final class SimulatedCommand {
+
+    private static final long STEP_NANOS_MAX = 3_000_000L;
+    private static final long PATIENCE_NANOS_MAX = 300_000_000L;
+
+    private enum Kind {
+        PLAIN, DECLINING, KEYED, REPEATING
+    }
+
+    final SimulatedAggregate.Kept kept;
+
+    private final SimulatedAggregate aggregate;
+    private final ClientHost host;
+    private final SeededRandom random;
+    private final AggregateMachine<List<String>, SimulatedCommand> machine;
+    private final AggregateMachine<List<String>, SimulatedCommand>.Command command;
+    private final CommandCall call;
+    private final Kind kind;
+    /** Nobody waits long in the library's queue, so the machine must not rely on it. */
+    private final boolean skipsQueue;
+    private boolean isWaiting;
+    /** The write of the last decision, and its record. */
+    private @Nullable Write write;
+    private @Nullable WriteCall attempt;
+
+    SimulatedCommand(SimulatedAggregate aggregate, SimulatedAggregate.Kept kept) {
+        this.aggregate = aggregate;
+        this.kept = kept;
+        this.host = aggregate.host;
+        this.random = aggregate.random;
+        this.machine = kept.machine;
+        this.call = host.history().command(aggregate.toString(), kept.stream);
+        this.command = machine.call(this, random.chance(0.1), host.nowNanos());
+        this.kind = random.nextBoolean() ? Kind.PLAIN
+                : random.pick(Kind.DECLINING, Kind.DECLINING, Kind.DECLINING, Kind.KEYED, Kind.REPEATING,
+                        Kind.REPEATING);
+        this.skipsQueue = random.chance(0.15);
+    }
+
+    void goOn() {
+        soon(this::step);
+    }
+
+    private void soon(Runnable task) {
+        host.after(random.logBetween(1_000, STEP_NANOS_MAX), task);
+    }
+
+    private void step() {
+        switch (machine.next(command, aggregate.gap(), host.nowNanos())) {
+            case AggregateMachine.AskErasures<List<String>> ask ->
+                    aggregate.askErasures(kept.stream, ask.kept(), this::onAsked);
+            case AggregateMachine.Read<List<String>> read ->
+                    inTurn(() -> host.after(random.between(0, read.pauseNanosMax()), () -> read(read)));
+            case AggregateMachine.Decide<List<String>> on -> inTurn(() -> decide(on));
+            case AggregateMachine.Send<List<String>> send -> send(send);
+            case AggregateMachine.Wait<List<String>> _ -> await();
+            case AggregateMachine.End<List<String>> end -> end(end.outcome());
+        }
+    }
+
+    private void onAsked(boolean isAnswered) {
+        if (!isAnswered) {
+            command.readFirst();
+        }
+        goOn();
+    }
+
+    private void inTurn(Runnable task) {
+        if (!skipsQueue && !kept.turns.contains(this)) {
+            kept.turns.add(this);
+        }
+        if (skipsQueue || equals(kept.turns.peek())) {
+            task.run();
+        }
+    }
+
+    private void passTurn() {
+        if (kept.turns.remove(this) && !kept.turns.isEmpty()) {
+            kept.turns.element().goOn();
+        }
+    }
+
+    private void await() {
+        isWaiting = true;
+        if (random.chance(0.05)) {
+            host.after(random.logBetween(100_000, PATIENCE_NANOS_MAX), () -> {
+                if (isWaiting) {
+                    isWaiting = false;
+                    abandon();
+                }
+            });
+        }
+    }
+
+    private void abandon() {
+        if (machine.abandon(command, host.nowNanos())) {
+            attempt = null;
+        }
+        wake();
+        finish("abandoned");
+    }
+
+    private void wake() {
+        for (SimulatedCommand woken = machine.nextWoken(); woken != null; woken = machine.nextWoken()) {
+            if (woken.isWaiting) {
+                woken.isWaiting = false;
+                woken.goOn();
+            }
+        }
+    }
+
+    private void read(AggregateMachine.Read<List<String>> read) {
+        KeptState<List<String>> after = read.after();
+        aggregate.read(kept.stream, after == null ? null : new Position(after.log(), after.readFrom()), answer -> {
+            if (answer instanceof Answer.Ok<Reads.Page>(Reads.Page page) && page.log().isKnown()
+                    && (after != null || page.beginning() >= page.from().instance())) {
+                onRead(read, page);
+            } else if (after != null && answer instanceof Answer.Failed<Reads.Page>(Refusal.Reason reason, _)
+                    && (reason == Refusal.Reason.GONE || reason == Refusal.Reason.OTHER_LOG)) {
+                aggregate.count("state gone");
+                machine.forget(host.nowNanos());
+            } else {
+                finish("unread");
+                return;
+            }
+            wake();
+            goOn();
+        });
+    }
+
+    private void onRead(AggregateMachine.Read<List<String>> read, Reads.Page page) {
+        KeptState<List<String>> after = read.after();
+        List<String> added = page.entries().stream()
+                .filter(entry -> after == null || !entry.position().isBefore(after.next())).map(Reads.Entry::id)
+                .toList();
+        aggregate.count(after == null ? "loaded" : !after.log().equals(page.log()) ? "met another log"
+                : page.mayPassErasure() ? "met an erasure" : "continued");
+        machine.onRead(read, fold(after == null ? List.of() : after.state(), added), new ReadResult(page.log(),
+                page.next(), page.delivered() + 1, true, page.hasOmittedErased(), page.mayPassErasure()),
+                host.nowNanos());
+    }
+
+    private static List<String> fold(List<String> state, List<String> ids) {
+        return ids.isEmpty() ? state : List.copyOf(Stream.concat(state.stream(), ids.stream()).toList());
+    }
+
+    private void decide(AggregateMachine.Decide<List<String>> on) {
+        refuseAttempt();
+        Write made = kind == Kind.DECLINING || aggregate.isResting() ? null
+                : kind == Kind.REPEATING ? aggregate.keyed.get(kept.stream) : newWrite();
+        List<String> ids = made == null ? List.of() : made.values().stream()
+                .filter(value -> value.streams().contains(kept.stream)).map(Write.Value::id).toList();
+        write = made;
+        attempt = made == null ? null : aggregate.writes.begin(aggregate.toString(), made);
+        call.decided(on.state(), ids.isEmpty() ? null : ids.getFirst());
+        soon(() -> {
+            machine.onDecided(command, on, made == null ? null : encode(made), fold(on.state(), ids), host.nowNanos());
+            wake();
+            passTurn();
+            goOn();
+        });
+    }
+
+    /** Some values can be erased through a second stream, and some are no events of the command's stream. */
+    private Write newWrite() {
+        List<Write.Value> values = new ArrayList<>();
+        for (int left = random.pick(1, 1, 1, 3); left > 0; left--) {
+            values.add(new Write.Value(aggregate.writes.newId(), random.chance(0.8) ? List.of(kept.stream)
+                    : random.nextBoolean() ? List.of(kept.stream, "s1") : List.of("s1"), null));
+        }
+        return new Write(values, List.of(), kind == Kind.KEYED ? "command-" + values.getFirst().id() : null, null);
+    }
+
+    private static AtomicAppend encode(Write made) {
+        return AtomicAppend.of(made.key() != null, made.values().stream()
+                .map(value -> new AtomicAppend.Value(new Labels(value.streams(), Map.of()), Payload.of(value.id(), 0)))
+                .toList(), List.of(), List.of());
+    }
+
+    private void send(AggregateMachine.Send<List<String>> send) {
+        Write own = Objects.requireNonNull(write);
+        aggregate.count(send.append().values().size() > own.values().size() ? "shared append" : "lone append");
+        kept.appendsUnderWay++;
+        aggregate.writes.append(host.calls(), aggregate.toString(),
+                new Writes.Append(send.append(), own.key(), send.basis().log(), null),
+                outcome -> host.after(random.logBetween(1_000, PATIENCE_NANOS_MAX), () -> {
+                    kept.appendsUnderWay--;
+                    // A connection may break before any outcome, which the cluster's own faults seldom bring about.
+                    machine.onOutcome(command, random.chance(0.08)
+                            ? new AppendOutcome.Submitted(new ValueOutcome.NodeFailed("the outcome is lost"))
+                            : outcome, host.nowNanos());
+                    wake();
+                }));
+        goOn();
+    }
+
+    private void end(@Nullable AppendOutcome outcome) {
+        if (outcome == null) {
+            call.confirmed();
+            finish("declined");
+        } else if (outcome instanceof AppendOutcome.Submitted(ValueOutcome told)
+                && !(told instanceof ValueOutcome.Refused)) {
+            Writes.end(Objects.requireNonNull(attempt), told);
+            attempt = null;
+            if (told instanceof ValueOutcome.Decided) {
+                call.confirmed();
+                if (kind == Kind.KEYED) {
+                    aggregate.keyed.put(kept.stream, Objects.requireNonNull(write));
+                }
+            }
+            finish(told instanceof ValueOutcome.Decided ? kind.name().toLowerCase(Locale.ROOT) : "unknown");
+        } else {
+            finish("refused");
+        }
+    }
+
+    private void finish(String how) {
+        refuseAttempt();
+        passTurn();
+        aggregate.onEnded(this, how);
+    }
+
+    /** The library promises that a decision is never written once the function runs again, or the call has failed. */
+    private void refuseAttempt() {
+        if (attempt != null) {
+            attempt.refused();
+            attempt = null;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return call.toString();
+    }
+}
