@@ -291,7 +291,7 @@ final class Inbox {
     void expire(long nowNanos) {
         reassembler.expire(nowNanos);
         long dropped = reassembler.dropped();
-        counters.add(Count.REASSEMBLIES_DROPPED, (int) (dropped - reassembliesDropped));
+        counters.add(Count.REASSEMBLIES_DROPPED, dropped - reassembliesDropped);
         reassembliesDropped = dropped;
     }
 

@@ -18,7 +18,6 @@ import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
-import io.synod.node.reading.subscription.Subscription;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;

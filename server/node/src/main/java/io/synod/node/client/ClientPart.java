@@ -106,6 +106,6 @@ public final class ClientPart implements RolePart {
 
     @Override
     public OutputSink outputs() {
-        return OutputSink.toAll(List.of(submissions::accept, statusLogger));
+        return OutputSink.toAll(List.of(submissions, statusLogger));
     }
 }

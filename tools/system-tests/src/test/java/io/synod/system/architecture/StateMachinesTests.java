@@ -12,8 +12,6 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.synod.consumer.ConsumerLoop;
-import io.synod.consumer.LogCursor;
 import io.synod.role.Deterministic;
 import io.synod.runtime.thread.Scheduler;
 import java.nio.file.Path;
