@@ -40,6 +40,8 @@ class ServiceMutantTests {
                 Arguments.of("indexes no recent stream", RECENT, "RecentStreams.addEntry", Mix.STREAMS, "model: "),
                 Arguments.of("trusts an overwritten ring", RECENT, "RecentStreams.forgetBefore", Mix.STREAMS,
                         "model: "),
+                Arguments.of("skips cached values", "io.synod.node.learner.log.StreamCache", "RecordedValues.replay",
+                        Mix.STREAMS, "model: "),
                 Arguments.of("copies no excerpts", EXCERPTS, "ExcerptTable.put", Mix.STREAMS, "model: "),
                 Arguments.of("leaves excerpts", ERASER, "StreamExcerpts.erase", Mix.ERASURES, "E[238]: "),
                 Arguments.of("purges no excerpts", EXCERPTS, "IndexEngine.purge", Mix.ERASURES, "E[38]: .* excerpt"),

@@ -140,7 +140,8 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         long begunNanos = System.nanoTime();
         read("account-*", 1, streams * EVENTS);
         print("replay a prefix of all streams, ns an event", (double) (System.nanoTime() - begunNanos) / found);
-        time("read a stream from its batches", () -> read("account-" + random.nextInt(streams), 1, EVENTS));
+        // Instance 1 has no value, and the cache serves only reads from the log's first instance.
+        time("read a stream from its batches", () -> read("account-" + random.nextInt(streams), 2, EVENTS));
         begunNanos = processorNanos();
         excerpts.start();
         while (excerpts.lastCopied() < log.last()) {
@@ -148,7 +149,7 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         }
         print("excerpt an event, us of processor", (processorNanos() - begunNanos) / 1e3 / streams / EVENTS);
         log.excerptBy(excerpts);
-        time("read a stream from its excerpts", () -> read("account-" + random.nextInt(streams), 1, EVENTS));
+        time("read a stream from its excerpts", () -> read("account-" + random.nextInt(streams), 2, EVENTS));
         time("read a stream in the last 10 instances",
                 () -> read("account-" + random.nextInt(streams), Math.max(1, log.last() - 9), 0));
         time("replay a prefix of 111 streams", () -> read("account-" + (streams / 100 - 1) + "*", 1, 111 * EVENTS));

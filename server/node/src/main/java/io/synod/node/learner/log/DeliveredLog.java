@@ -94,6 +94,7 @@ public final class DeliveredLog {
     private volatile boolean closing;
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
     private volatile ReadFence.Epochs epochs = (consumer, epoch) -> {};
+    private volatile StreamCache streamCache;
     private volatile Excerpts excerpts = Excerpts.NONE;
     private volatile InstanceRanges healed = InstanceRanges.NONE;
 
@@ -118,6 +119,7 @@ public final class DeliveredLog {
         this.erasures = new UnfinishedErasures(store.unfinishedErasures(), newErasures);
         this.last = store.stored();
         this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
+        this.streamCache = emptyCache();
     }
 
     /** Has filtered reads use an index. */
@@ -201,6 +203,19 @@ public final class DeliveredLog {
     private void beginErasure(long instance, Bytes batch) {
         store.beginErasure(instance, batch);
         erasures.begin(instance, batch);
+        forgetCachedStreams();
+    }
+
+    /**
+     * Drops all streams, since an erased value may belong to several. A reader takes the cache before the mask, so a
+     * reader with the former mask fills a cache that no later reader gets (rule E2).
+     */
+    public void forgetCachedStreams() {
+        streamCache = emptyCache();
+    }
+
+    private StreamCache emptyCache() {
+        return new StreamCache(this, 2 * Math.min(memoryBytes(), Runtime.getRuntime().maxMemory() / 8));
     }
 
     /** Returns the erasures whose values are only hidden from readers so far. */
@@ -365,7 +380,7 @@ public final class DeliveredLog {
         return last;
     }
 
-    /** Returns how many bytes of small instances fit into memory. The index of recent streams is sized by it. */
+    /** Returns how many bytes of small instances fit into memory. The caches of streams are sized by it. */
     public long memoryBytes() {
         return Math.min(bytesMax, instancesMax * SMALL_INSTANCE_BYTES);
     }
@@ -493,7 +508,16 @@ public final class DeliveredLog {
      */
     public LogPosition read(LogPosition from, int valuesMax, long readBytesMax, Selection selection,
             ValueConsumer consumer) {
-        ExcerptReader reader = new ExcerptReader(this, selection, false);
+        Bytes stream = selection.onlyStream();
+        return stream != null && from.index() == 0 && from.instance() == first()
+                ? streamCache.read(stream, from.instance(), valuesMax, readBytesMax, selection, consumer)
+                : scan(from, valuesMax, readBytesMax, selection, consumer);
+    }
+
+    /** Reads past the cache. What is new since an earlier read is found sooner in memory than among the excerpts. */
+    LogPosition scan(LogPosition from, int valuesMax, long readBytesMax, Selection selection, ValueConsumer consumer) {
+        boolean isNew = from.instance() > window.first() && selection.isRecent(from.instance());
+        ExcerptReader reader = new ExcerptReader(this, selection, isNew ? null : selection.onlyStream(), false);
         long instance = reader.firstFrom(from.instance(), valuesMax);
         int skipped = instance == from.instance() ? from.index() : 0;
         int valuesLeft = valuesMax;

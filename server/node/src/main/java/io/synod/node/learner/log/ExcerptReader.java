@@ -21,10 +21,11 @@ final class ExcerptReader {
     /** The mask from before the page was read. A later mask may lack an erasure whose values the page still has. */
     private Erasures mask;
 
-    ExcerptReader(DeliveredLog log, Selection selection, boolean isBackwards) {
+    /** @param stream null to use no excerpts */
+    ExcerptReader(DeliveredLog log, Selection selection, @Nullable Bytes stream, boolean isBackwards) {
         this.log = log;
         this.selection = selection;
-        this.stream = selection.onlyStream();
+        this.stream = stream;
         this.isBackwards = isBackwards;
         this.mask = log.erasures().mask();
     }

@@ -33,7 +33,7 @@ public final class LogSearch {
         int valuesLeft = valuesMax;
         long bytesLeft = bytesMax;
         long lookedAt = 0;
-        ExcerptReader reader = new ExcerptReader(log, selection, true);
+        ExcerptReader reader = new ExcerptReader(log, selection, selection.onlyStream(), true);
         Delivered excerpt = null;
         long instance = Math.min(before.instance() - (before.index() == 0 ? 1 : 0), log.last());
         for (int left = DeliveredLog.INSTANCES_A_READ; left > 0

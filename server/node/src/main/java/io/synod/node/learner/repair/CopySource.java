@@ -91,6 +91,7 @@ final class CopySource {
             List<LogEntry.Erasure> erasures = later.after(copy.erasedThrough());
             hasHidden = learner.loop().call((now, effects) -> {
                 learner.log().erasures().hide(erasures);
+                learner.log().forgetCachedStreams();
                 return true;
             }, LOOP_NANOS_MAX);
         }

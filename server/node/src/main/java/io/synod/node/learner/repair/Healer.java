@@ -83,6 +83,7 @@ final class Healer {
             boolean isStored = step.isHole() ? store.prependHole(step.range())
                     : !part.instances().isEmpty() && store.fill(erasures.cleaned(part));
             if (isStored) {
+                erasures.log().forgetCachedStreams();
                 instances.addAndGet(part.instances().size());
                 report(InstanceRanges.of(step.range().last() - part.instances().size() + 1, step.range().last()), name,
                         isEarlier);

@@ -152,6 +152,7 @@ class StreamExcerptsTests {
 
     private List<String> read(Selection selection, LogPosition from, int limit) {
         List<String> found = new ArrayList<>();
+        log.forgetCachedStreams();
         var _ = log.read(from, limit, Long.MAX_VALUE, selection, (_, _, _, _, value) -> found.add(value.utf8()));
         return found;
     }
@@ -166,6 +167,7 @@ class StreamExcerptsTests {
         for (LogPosition at = from; isBack ? LogPosition.atStartOf(first).isBefore(at) : at.instance() <= log.last();) {
             List<String> page = new ArrayList<>();
             DeliveredLog.ValueConsumer into = (_, _, _, _, value) -> page.add(value.utf8());
+            log.forgetCachedStreams();
             at = isBack ? LogSearch.readBackwards(log, at, limit, bytes, selection, into)
                     : log.read(at, limit, bytes, selection, into);
             pages.add(page);

@@ -1,8 +1,11 @@
 package io.synod.node.learner.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Selection;
@@ -10,6 +13,8 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
 import java.nio.file.Path;
@@ -18,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDB;
 
-/** The excerpts and both indexes change nothing about what a read returns. */
+/** The cache of streams and both indexes change nothing about what a read returns. */
 @Timeout(60)
 class StreamReadsTests {
 
@@ -86,16 +92,15 @@ class StreamReadsTests {
         return random.nextInt(3) == 0 ? "hot" : "s-" + random.nextInt(1 + random.nextInt(400));
     }
 
-    /** The log drops instances, the ring wraps, segments are dropped, and one chain is too long to follow. */
+    /** The log drops instances, the ring wraps, the cache displaces streams, and one chain is too long to follow. */
     @Test
     void readsOfAGrowingLogReturnWhatAScanReturns(@TempDir Path directory) {
         DeliveredLog log = new DeliveredLog(1_024, Long.MAX_VALUE);
-        try (StreamIndex index = indexOf(log, directory.resolve(StreamIndex.DIRECTORY));
-                StreamExcerpts excerpts = IndexRig.excerpts(log, index, directory, () -> Long.MAX_VALUE)) {
+        try (StreamIndex index = indexOf(log, directory)) {
             for (int step = 0; step < 2_000; step++) {
                 append(log, Stream.generate(this::anyStream).limit(1 + random.nextInt(5)).toList());
                 if (step % 300 == 0) {
-                    await().pollInterval(Duration.ofMillis(2)).until(() -> excerpts.lastCopied() == log.last());
+                    awaitIndexed(log, index);
                 }
                 long from = random.nextInt(4) > 0 ? log.first() : random.nextLong(log.first(), log.last() + 1);
                 int limit = random.nextInt(4) > 0 ? 10_000 : 5 + random.nextInt(20);
@@ -118,6 +123,59 @@ class StreamReadsTests {
         try (StreamIndex index = indexOf(log, directory)) {
             awaitIndexed(log, index);
             requireAsAScan(log, 1, 100_000, "s-*");
+        }
+    }
+
+    @Test
+    void aSecondReadLooksOnlyAtWhatIsNew() {
+        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
+        AtomicInteger lookedAt = new AtomicInteger();
+        log.selectBy(filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
+        for (int events = 1; events <= 10; events++) {
+            append(log, List.of("ann"));
+            requireAsAScan(log, 1, 100, "ann");
+            assertThat(lookedAt).hasValue(events);
+        }
+    }
+
+    /** At a busy learner some read is always under way. */
+    @Test
+    void theCacheGivesWayToAFullHeapDuringARead() {
+        long words = Runtime.getRuntime().maxMemory() / Long.BYTES;
+        assumeTrue(words < Integer.MAX_VALUE / 2, "one array must be able to exceed the heap");
+        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
+        AtomicInteger lookedAt = new AtomicInteger();
+        log.selectBy(filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
+        append(log, List.of("ann"));
+        requireAsAScan(log, 1, 100, "ann");
+        append(log, List.of("other"));
+
+        var unused = log.read(LogPosition.atStartOf(1), 100, Long.MAX_VALUE,
+                log.select(StreamFilter.of(List.of("ann"))),
+                (instance, index, session, number, value) -> assertThatThrownBy(
+                        () -> assertThat(new long[(int) words]).isNotEmpty()).isInstanceOf(OutOfMemoryError.class));
+
+        lookedAt.set(0);
+        requireAsAScan(log, 1, 100, "ann");
+        assertThat(lookedAt).hasValue(2);
+    }
+
+    @Test
+    void e2AnErasureReachesTheCacheOfEveryStreamOfAValueAndEachReaderIsTold() {
+        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
+        StreamFilter shop = StreamFilter.of(List.of("shop"));
+        log.append(Deliveries.of(1, Deliveries.run(Deliveries.SESSION, 1, 0,
+                new Labels(List.of("ann", "shop"), Map.of()).attachTo(Bytes.ofUtf8("secret")))));
+        assertThat(read(log, 1, 10, () -> log.select(shop))).hasSize(1);
+
+        log.append(new Delivered(2,
+                new EntryWriter(0).erasure(new LogEntry.Erasure(Bytes.ofUtf8("ann"), new LogPosition(2, 0))).take(),
+                List.of()));
+
+        for (int reader = 0; reader < 2; reader++) {
+            Selection selection = log.select(shop);
+            assertThat(read(log, 1, 10, () -> selection)).isEmpty();
+            assertThat(selection.hasOmittedErased()).isTrue();
         }
     }
 
