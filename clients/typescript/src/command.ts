@@ -9,6 +9,7 @@ import type { Batch, KeptState, KeptStream } from './kept-stream.js';
 import { Position } from './position.js';
 import { conflictPauseMillis, pause, unlessAborted } from './signals.js';
 import type { StateCache } from './state-cache.js';
+import { warnIfStray } from './stray-update.js';
 import { notSubmitted, unknownOutcome } from './submitter.js';
 import { Permit, type Queues } from './update-queue.js';
 
@@ -140,7 +141,9 @@ export class CommandCall<S, T> {
       const values = requireValues(await permit.decide(() => this.command(copy)) ?? []);
       this.#declined = values.length === 0 ? { on } : undefined;
       if (this.#declined) return undefined;
-      const append = encodeAppend(fold.codec, values.map((each) => inStreams(each, [name])), this.options);
+      const placed = values.map((each) => inStreams(each, [name]));
+      const append = encodeAppend(fold.codec, placed, this.options);
+      warnIfStray(this.shared.cluster, [name], placed);
       return [append, fold.after(on, name, append)];
     } catch (error) {
       this.#declined = { on, failure: { error } };

@@ -14,6 +14,7 @@ import { Position } from './position.js';
 import { HistoryReader } from './raw-history.js';
 import { readLast } from './read-last.js';
 import { conflictPauseMillis, pause } from './signals.js';
+import { warnIfStray } from './stray-update.js';
 import { Permit, type Queues } from './update-queue.js';
 
 /** What streams held when they were read, oldest first. As `ifUnchanged`, it requires that they still hold that. */
@@ -156,8 +157,10 @@ export class Stream<T> {
     try {
       const values = requireValues(await decide(known) ?? []);
       if (values.length === 0) return {};
-      append = encodeAppend(this.codec, values.map((each) => inStreams(each, this.names)),
+      const placed = values.map((each) => inStreams(each, this.names));
+      append = encodeAppend(this.codec, placed,
         { headers: options.headers, ifUnchanged: { streams: this.names, next: known.next } });
+      warnIfStray(this.cluster, this.names, placed);
     } catch (error) {
       return { failure: { error } };
     }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type History, type Log, UnavailableError, type UpdateOptions } from '../src/node.js';
+import { type History, labeled, type Log, UnavailableError, type UpdateOptions } from '../src/node.js';
 import { mockCluster, MockLog, range } from './mock.js';
 
 const count = ({ values }: History<unknown>) => [values.length];
@@ -135,3 +135,22 @@ test('without a quorum a decision that appends nothing fails', async (t) => {
   a.cutOffAt = b.cutOffAt = mock.last;
   await assert.rejects(seenBy(log, () => []), UnavailableError);
 });
+
+for (const kind of ['update', 'aggregate']) {
+  test(`an ${kind} that writes past its stream is warned of once`, async (t) => {
+    const warn = t.mock.method(console, 'warn', () => undefined);
+    const { mock, open } = await mockCluster(t);
+    const log = await open();
+    const update = (...values: unknown[]) => kind === 'update'
+      ? log.stream('seat', 'row').update(() => values)
+      : log.aggregate(0, (state) => state + 1).update('seat', () => values);
+    await update();
+    await update(labeled(0, { streams: ['guest'] }), 1);
+    await update(labeled(2, { streams: ['guest', 'seat'] }));
+    assert.equal(warn.mock.callCount(), 0);
+    await update(labeled(3, { streams: ['guest'] }));
+    await update(labeled(4, { streams: ['guest'] }));
+    assert.deepEqual([mock.values, warn.mock.callCount()], [range(5), 1]);
+    assert.match(String(warn.mock.calls[0]?.arguments[1]), /"seat".*only to other streams/);
+  });
+}

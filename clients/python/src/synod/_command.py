@@ -114,7 +114,9 @@ class Command(Generic[S, T]):
                 append = checked(await decide(state))
             if append is None:
                 return None
-            encoded = encode(self._session.codec, in_streams(append, (self._name,)))
+            placed = in_streams(append, (self._name,))
+            encoded = encode(self._session.codec, placed)
+            self._session.strays.check((self._name,), placed)
             after = self._fold.after(basis.state, self._name, encoded)
         except Exception as error:
             self._raised = error

@@ -22,6 +22,7 @@ from ._history import Entry, History, StreamPage, decode, decode_history
 from ._kept import StateCache
 from ._position import Position
 from ._reader import Reader, Start, check_start
+from ._stray_update import StrayUpdateWarning
 from ._update_queue import Queues
 from ._writer import Writer
 
@@ -58,6 +59,7 @@ class Session(Generic[T]):
         self.codec = codec
         self.cluster = cluster
         self.bridge = bridge
+        self.strays = StrayUpdateWarning()
         self.process = os.getpid()
         self.writer = Writer(cluster, bridge.loop)
         self.queues: Queues = {}

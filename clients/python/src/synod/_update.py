@@ -57,7 +57,9 @@ class Updating(Generic[T]):
         pause = 0.0
         while (append := await self._decision()) is not None:
             try:
-                return await self._session.write(encode(self._session.codec, append))
+                encoded = encode(self._session.codec, append)
+                self._session.strays.check(self._streams, append)
+                return await self._session.write(encoded)
             except (ConflictError, LogGoneError, OtherLogError) as error:
                 # However slow the read or the function was, the function gets a second attempt.
                 if pause:

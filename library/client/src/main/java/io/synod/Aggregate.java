@@ -69,7 +69,8 @@ public final class Aggregate<S, T> {
      * that cannot be decoded or folded is not written; the call throws that failure.
      *
      * @param stream the name of one stream
-     * @param decide returns the append, or {@link Append#empty}. A value without a stream goes to this stream
+     * @param decide returns the append, or {@link Append#empty}. A value without a stream goes to this stream, and
+     *     any other value only to its own. A warning is logged if this stream gets no value
      * @return the position of the command's first value; empty if it writes nothing
      * @throws IllegalArgumentException also if the state cannot be {@linkplain #copiedBy copied}
      */

@@ -197,6 +197,7 @@ final class AggregateCall<S, T> {
             throw new IllegalArgumentException("a command has " + decided.conditions.size()
                     + " conditions beside that of its stream; must have fewer than " + StreamLimits.CONDITIONS_MAX);
         }
+        log.updates().strays().check(streams, decided);
         List<AtomicAppend.Value> values = log.valuesOf(decided);
         AtomicAppend append = Log.atomic(decided, values);
         for (AtomicAppend.Value value : values) {

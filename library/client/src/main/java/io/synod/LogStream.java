@@ -99,7 +99,7 @@ public final class LogStream<T> {
      * values were erased, and should ask {@link History#hasErased} if that matters.
      *
      * @param decide returns the append, or {@link Append#empty} to write nothing. A value without a stream goes to all
-     *     streams of this view
+     *     streams of this view, and any other value only to its own. A warning is logged if this view gets no value
      * @return the position of the first value; empty if the function has returned an append without values and moves
      * @throws IllegalArgumentException if this view has a prefix or the whole log, or if the append exceeds a limit
      * @throws LogGoneException if retention may have dropped values of the streams; see {@link #updateRetained}

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class Update<T> {
 
     /** What the updates of one {@link Synod} share. */
-    record Shared(SeenLog seen, ErasureWatch erasures, ValueCopies copies,
+    record Shared(SeenLog seen, ErasureWatch erasures, ValueCopies copies, StrayUpdateWarning strays,
             UpdateQueue<UpdateMachine.Known<StreamEntry<byte[]>>> queue) {
 
         Shared() {
-            this(new SeenLog(), new ErasureWatch(), new ValueCopies(),
+            this(new SeenLog(), new ErasureWatch(), new ValueCopies(), new StrayUpdateWarning(),
                     new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
         }
     }
@@ -124,7 +124,9 @@ final class Update<T> {
             if (append.values.isEmpty() && append.moves.isEmpty()) {
                 return new UpdateMachine.End();
             }
-            outcome = log.append(append.otherwiseTo(streams).guardedBy(history));
+            append = append.otherwiseTo(streams);
+            log.updates().strays().check(streams, append);
+            outcome = log.append(append.guardedBy(history));
         } catch (Exception | AssertionError e) {
             failure = e;
             return new UpdateMachine.End();
