@@ -5,10 +5,13 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -24,9 +27,14 @@ import org.springframework.util.ClassUtils;
 /** Finds the annotated methods of all beans, and groups them by their consumers. */
 final class ListenerScanner {
 
+    private static final LogAccessor logger = new LogAccessor(ListenerScanner.class);
+    private static final Pattern LIST_WITH_PREFIX = Pattern.compile("\\*\\s*,");
+    private static final Pattern UNLIKELY_NAME = Pattern.compile(",|\\*.|^\\s|\\s$");
+
     private final ConfigurableListableBeanFactory beans;
     private final Map<String, List<ListenerMethod>> methods = new TreeMap<>();
     private final Map<String, BeanMethod> resets = new HashMap<>();
+    private final Set<String> beanNames = new HashSet<>();
 
     private ListenerScanner(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -37,15 +45,22 @@ final class ListenerScanner {
         ListenerScanner scanner = new ListenerScanner(beans);
         scanner.forEach(SynodListener.class, scanner::addListener);
         scanner.forEach(SynodReset.class, scanner::addReset);
+        beans.getBean(DeafListenerWarning.class).onScanned(scanner.beanNames);
         return scanner.methods.entrySet().stream().map(one -> scanner.listener(one.getKey(), one.getValue())).toList();
+    }
+
+    static boolean hasAnnotatedMethods(Class<?> type) {
+        return !annotated(type, SynodListener.class).isEmpty() || !annotated(type, SynodReset.class).isEmpty();
     }
 
     private <A extends Annotation> void forEach(Class<A> annotation, BiConsumer<BeanMethod, A> action) {
         for (String name : beans.getBeanNamesForType(Object.class)) {
             Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? null : typeOf(name);
-            if (type != null && AnnotationUtils.isCandidateClass(type, annotation)) {
-                annotated(type, annotation)
-                        .forEach((method, found) -> action.accept(BeanMethod.of(beans, name, type, method), found));
+            if (type != null) {
+                annotated(type, annotation).forEach((method, found) -> {
+                    beanNames.add(name);
+                    action.accept(BeanMethod.of(beans, name, type, method), found);
+                });
             }
         }
     }
@@ -54,24 +69,40 @@ final class ListenerScanner {
         Object made = beans.getSingleton(name);
         Class<?> type = made != null && AopUtils.isAopProxy(made) ? AopProxyUtils.ultimateTargetClass(made)
                 : AutoProxyUtils.determineTargetClass(beans, name);
-        return type == null || type.getName().startsWith("org.springframework.") ? null : ClassUtils.getUserClass(type);
+        return type == null ? null : ClassUtils.getUserClass(type);
     }
 
     private static <A extends Annotation> Map<Method, A> annotated(Class<?> type, Class<A> annotation) {
+        if (type.getName().startsWith("org.springframework.") || !AnnotationUtils.isCandidateClass(type, annotation)) {
+            return Map.of();
+        }
         try {
             return MethodIntrospector.selectMethods(type,
                     (MethodIntrospector.MetadataLookup<A>) method -> AnnotatedElementUtils.findMergedAnnotation(method,
                             annotation));
         } catch (IllegalStateException | LinkageError e) {
             // The bean of a library may have methods whose optional types are missing.
-            new LogAccessor(ListenerScanner.class).warn("cannot look for listeners in " + type.getName() + ": " + e);
+            logger.warn("cannot look for listeners in " + type.getName() + ": " + e);
             return Map.of();
         }
     }
 
     private void addListener(BeanMethod method, SynodListener annotation) {
+        for (String stream : annotation.streams()) {
+            checkStream(method, ListenerFactory.resolve(beans, method, stream));
+        }
         methods.computeIfAbsent(ListenerFactory.resolve(beans, method, annotation.consumer()),
                 unused -> new ArrayList<>()).add(new ListenerMethod(method, annotation));
+    }
+
+    /** A list is not split, because a stream's name may have commas, and the consumer may have passed its values. */
+    private static void checkStream(BeanMethod method, String name) {
+        String finding = "takes '" + name + "' as one name, in which only an asterisk at the end is special. Write a"
+                + " list as streams = {\"${first}\", \"${second}\"}, and reset a consumer that has missed values";
+        method.require(!LIST_WITH_PREFIX.matcher(name).find(), finding);
+        if (UNLIKELY_NAME.matcher(name).find()) {
+            logger.warn(method + " " + finding);
+        }
     }
 
     private void addReset(BeanMethod method, SynodReset annotation) {

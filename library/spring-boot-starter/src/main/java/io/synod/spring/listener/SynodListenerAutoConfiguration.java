@@ -17,6 +17,11 @@ import org.springframework.context.annotation.Configuration;
 public class SynodListenerAutoConfiguration {
 
     @Bean
+    static DeafListenerWarning synodDeafListenerWarning() {
+        return new DeafListenerWarning();
+    }
+
+    @Bean
     SynodListeners synodListeners(ConfigurableListableBeanFactory beans) {
         return new SynodListeners(beans);
     }

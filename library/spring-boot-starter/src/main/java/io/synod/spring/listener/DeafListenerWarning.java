@@ -1,0 +1,50 @@
+package io.synod.spring.listener;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.log.LogAccessor;
+
+/**
+ * Warns of a bean whose listeners the scan at the start has not seen. Starting them late would make a projection depend
+ * on whether anybody happens to use the bean. Thread-safe.
+ */
+final class DeafListenerWarning implements BeanPostProcessor {
+
+    private static final LogAccessor logger = new LogAccessor(DeafListenerWarning.class);
+
+    private final Map<Class<?>, Boolean> isAnnotated = new ConcurrentHashMap<>();
+    private final Map<String, Class<?>> madeEarly = new HashMap<>();
+    /** The names of the beans that are scanned or warned of; null before the scan. */
+    private @Nullable Set<String> settled;
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+        if (isAnnotated.computeIfAbsent(type, ListenerScanner::hasAnnotatedMethods)) {
+            onMade(ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name, type);
+        }
+        return bean;
+    }
+
+    synchronized void onScanned(Set<String> names) {
+        settled = new HashSet<>(names);
+        madeEarly.forEach(this::onMade);
+    }
+
+    private synchronized void onMade(String name, Class<?> type) {
+        if (settled == null) {
+            madeEarly.put(name, type);
+        } else if (settled.add(name)) {
+            logger.warn("the @SynodListener and @SynodReset methods of " + type.getName() + " are never called, because"
+                    + " the class of the bean '" + name + "' was not known at the start. Make the bean a singleton"
+                    + " whose @Bean method is declared to return that class, or has @Lazy(false)");
+        }
+    }
+}
