@@ -2,6 +2,7 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
+import io.synod.internal.attach.AppendWatch;
 import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.LogAccess;
@@ -83,6 +84,7 @@ public final class Log<T> {
      *     log. Callbacks of the future run on a thread of this library, and should not block that thread
      */
     public CompletableFuture<Position> append(T value) {
+        AppendWatch.onAppend(false);
         return submit(Labels.NONE.attachTo(encoded(value)), null);
     }
 
@@ -98,6 +100,7 @@ public final class Log<T> {
      *     the future has the original position
      */
     public CompletableFuture<Position> append(T value, String key) {
+        AppendWatch.onAppend(true);
         return submit(Labels.NONE.attachTo(encoded(value)), checked(key));
     }
 
@@ -175,6 +178,9 @@ public final class Log<T> {
 
     List<AtomicAppend.Value> valuesOf(Append<? extends T> append) {
         var unused = append.key == null ? "" : checked(append.key);
+        if (!append.values.isEmpty()) {
+            AppendWatch.onAppend(append.key != null);
+        }
         return mapped(append.values, one -> new AtomicAppend.Value(one.labels(), encoded(one.value())));
     }
 

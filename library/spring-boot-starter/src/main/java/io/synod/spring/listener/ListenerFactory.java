@@ -60,7 +60,7 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
                 batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter);
         return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
-                new ProgressWaits(consumer, stream, store), !(store instanceof PositionStore.InLog), isAutoStartup());
+                new ProgressWaits(consumer, stream, store), isTransactional(store), isAutoStartup());
     }
 
     private static ConsumerClaim<byte[]> withEpoch(@Nullable ConsumerClaim<byte[]> claim) {
@@ -99,6 +99,11 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         }
         logger.info("the listener '" + consumer + "' has no transaction manager, so values may come more than once");
         return new PositionStore.InLog(unclaimed);
+    }
+
+    private boolean isTransactional(PositionStore store) {
+        return !(store instanceof PositionStore.InLog) && ListenerTransactions.checkDatabases(beans, consumer,
+                text("transactionManager", SynodListener::transactionManager, ""), methods);
     }
 
     private String[] streams() {

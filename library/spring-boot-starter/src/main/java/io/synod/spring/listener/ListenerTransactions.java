@@ -17,23 +17,30 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the database of a listener. Whatever could weaken the guarantee unnoticed fails the start. This class is loaded
+ * Finds the database of a listener. What could weaken the guarantee is refused or warned of. This class is loaded
  * only if the application has spring-tx.
  */
 final class ListenerTransactions {
 
     static final String OPT_OUT = "set transactionManager = \"none\" to handle each value at least once";
 
+    private static final String NAME = "synod-listener";
     private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
             TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY,
             TransactionDefinition.PROPAGATION_NESTED);
 
     private ListenerTransactions() {}
+
+    /** Returns whether the calling thread is in the transaction of a listener. */
+    static boolean isCurrent() {
+        return NAME.equals(TransactionSynchronizationManager.getCurrentTransactionName());
+    }
 
     /** Returns the consumer's row; null if no manager is named, and the application has none. */
     static @Nullable PositionStore store(ConfigurableListableBeanFactory beans, String consumer, String named,
@@ -49,17 +56,34 @@ final class ListenerTransactions {
         }
         String name = named.isEmpty() ? all.getFirst() : named;
         TransactionManager found = beans.getBean(name, TransactionManager.class);
-        // The managers for JDBC, JPA and Hibernate have this method, but no common type that declares it.
-        Method getter = ClassUtils.getMethodIfAvailable(found.getClass(), "getDataSource");
-        if (!(found instanceof PlatformTransactionManager manager) || getter == null
-                || !(ReflectionUtils.invokeMethod(getter, found) instanceof DataSource dataSource)) {
+        DataSource dataSource = dataSourceOf(found);
+        if (!(found instanceof PlatformTransactionManager manager) || dataSource == null) {
             throw new IllegalStateException("the transaction manager '" + name + "' has no DataSource that could"
                     + " store the position; use one for JDBC or JPA, or " + OPT_OUT);
         }
+        methods.forEach(method -> new RetrySavepoints(method, manager, dataSource).install());
         TransactionTemplate template = new TransactionTemplate(manager);
+        template.setName(NAME);
         methods.forEach(method -> adopt(beans, method, template));
         Synod synod = beans.getBean(Synod.class);
         return new ConsumerRow(consumer, dataSource, template, () -> synod.position().join().log());
+    }
+
+    /** Returns whether the transaction of a listener with a row may have its writes, and warns if that is in doubt. */
+    static boolean checkDatabases(ConfigurableListableBeanFactory beans, String consumer, String named,
+            List<ListenerMethod> methods) {
+        String name = !named.isEmpty() ? named
+                : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class)[0];
+        DataSource own = Objects.requireNonNull(dataSourceOf(beans.getBean(name, TransactionManager.class)));
+        var databases = new ListenerDatabases(beans, own, methods.stream().map(one -> one.method).toList());
+        databases.warnIfInDoubt(consumer, name, !named.isEmpty());
+        return databases.mayBeInTransaction();
+    }
+
+    private static @Nullable DataSource dataSourceOf(TransactionManager manager) {
+        // The managers for JDBC, JPA and Hibernate have this method, but no common type that declares it.
+        Method getter = ClassUtils.getMethodIfAvailable(manager.getClass(), "getDataSource");
+        return getter != null && ReflectionUtils.invokeMethod(getter, manager) instanceof DataSource its ? its : null;
     }
 
     /** A method that joins a transaction cannot set its isolation and timeout, so the template takes them over. */

@@ -2,7 +2,9 @@ package io.synod.spring.listener;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.synod.internal.attach.AppendWatch;
 import io.synod.spring.SynodAutoConfiguration;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -24,6 +26,16 @@ public class SynodListenerAutoConfiguration {
     @Bean
     SynodListeners synodListeners(ConfigurableListableBeanFactory beans) {
         return new SynodListeners(beans);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
+    static class TransactionConfiguration {
+
+        @Bean
+        SmartInitializingSingleton synodRollbackWarning() {
+            return () -> AppendWatch.set(new RollbackWarning());
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
