@@ -14,7 +14,9 @@ import org.springframework.test.annotation.DirtiesContext;
  * {@link TestCluster#synod} becomes the application's {@link Synod}, regardless of the application's properties. Each
  * test gets its own cluster and its own application context. To let the tests of a class share the cluster and the
  * context, annotate the class with a plain {@code @DirtiesContext}. The context is then discarded after the class,
- * instead of after each test.
+ * instead of after each test. {@link AutoConfigureSharedSynod} shares them between classes too.
+ *
+ * <p>If a listener's database was filled from another cluster, its {@code @SynodReset} method is called at the start.
  */
 @Documented
 @Inherited

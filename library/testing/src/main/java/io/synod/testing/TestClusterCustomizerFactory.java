@@ -18,11 +18,13 @@ import org.springframework.test.context.TestContextAnnotationUtils;
  */
 final class TestClusterCustomizerFactory implements ContextCustomizerFactory {
 
-    private record Customizer(int members) implements ContextCustomizer {
+    /** A customizer is a part of the key of a cached context, so a test that wants a fresh one gets no shared one. */
+    private record Customizer(int members, boolean isShared) implements ContextCustomizer {
 
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
             BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
+            // The starter's listeners tell by this name that they run in a test.
             beans.registerBeanDefinition("synodTestCluster",
                     BeanDefinitionBuilder.rootBeanDefinition(TestCluster.class, () -> TestCluster.start(members))
                             .setDestroyMethodName("close").getBeanDefinition());
@@ -37,6 +39,10 @@ final class TestClusterCustomizerFactory implements ContextCustomizerFactory {
     public @Nullable ContextCustomizer createContextCustomizer(Class<?> test,
             List<ContextConfigurationAttributes> attributes) {
         AutoConfigureSynod annotation = TestContextAnnotationUtils.findMergedAnnotation(test, AutoConfigureSynod.class);
-        return annotation == null ? null : new Customizer(annotation.members());
+        if (annotation != null) {
+            return new Customizer(annotation.members(), false);
+        }
+        var shared = TestContextAnnotationUtils.findMergedAnnotation(test, AutoConfigureSharedSynod.class);
+        return shared == null ? null : new Customizer(shared.members(), true);
     }
 }

@@ -20,6 +20,11 @@ public interface PositionStore {
 
     Progress progress();
 
+    /** Deletes what a database has of a stopped listener's position, in one transaction with the work. */
+    default void forget(Runnable work) {
+        work.run();
+    }
+
     /** The consumer in the log, which is moved after the handler has returned. */
     record InLog(LogConsumer<byte[]> consumer) implements PositionStore {
 

@@ -83,6 +83,14 @@ public final class ConsumerRow implements PositionStore {
         return state == null ? new Progress(null, 0) : new Progress(state.next(), state.generation());
     }
 
+    @Override
+    public void forget(Runnable work) {
+        transactions.executeWithoutResult(status -> {
+            jdbc.update("DELETE FROM synod_consumers WHERE consumer = ?", consumer);
+            work.run();
+        });
+    }
+
     @Nullable
     State read() {
         return read(jdbc);

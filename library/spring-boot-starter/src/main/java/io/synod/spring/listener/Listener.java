@@ -5,10 +5,18 @@ import io.synod.LogConsumer;
 import io.synod.spring.container.Activity;
 import io.synod.spring.container.ListenerContainer;
 import io.synod.spring.listener.ListenerStatus.State;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of one consumer's listener. */
 record Listener(String name, ListenerContainer container, LogConsumer<byte[]> consumer, ProgressWaits waits,
-        boolean isTransactional, boolean isAutoStartup) {
+        boolean isTransactional, boolean isAutoStartup, @Nullable TestTakeover takeover) {
+
+    void start() {
+        if (takeover != null && !container.isRunning()) {
+            takeover.run();
+        }
+        container.start();
+    }
 
     ListenerStatus status() {
         Activity activity = container.activity();

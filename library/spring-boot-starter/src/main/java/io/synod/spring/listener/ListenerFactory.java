@@ -60,7 +60,8 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
                 batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter);
         return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
-                new ProgressWaits(consumer, stream, store), isTransactional(store), isAutoStartup());
+                new ProgressWaits(consumer, stream, store), isTransactional(store), isAutoStartup(),
+                takeover(store, hook));
     }
 
     private static ConsumerClaim<byte[]> withEpoch(@Nullable ConsumerClaim<byte[]> claim) {
@@ -104,6 +105,11 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
     private boolean isTransactional(PositionStore store) {
         return !(store instanceof PositionStore.InLog) && ListenerTransactions.checkDatabases(beans, consumer,
                 text("transactionManager", SynodListener::transactionManager, ""), methods);
+    }
+
+    private @Nullable TestTakeover takeover(PositionStore store, ResetHook hook) {
+        boolean isTest = beans.containsBean(TestTakeover.CLUSTER_BEAN);
+        return isTest ? new TestTakeover(beans.getBean(Synod.class), store, hook) : null;
     }
 
     private String[] streams() {

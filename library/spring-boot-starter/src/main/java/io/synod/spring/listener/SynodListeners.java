@@ -95,13 +95,13 @@ public final class SynodListeners implements SmartInitializingSingleton, SmartLi
 
     /** Starts a listener, unless it runs. */
     public void start(String consumer) {
-        named(consumer).container().start();
+        named(consumer).start();
     }
 
     @Override
     public void start() {
         isRunning = true;
-        all().stream().filter(Listener::isAutoStartup).forEach(listener -> listener.container().start());
+        all().stream().filter(Listener::isAutoStartup).forEach(Listener::start);
     }
 
     /** Stops a listener, and waits up to 20 seconds until it has finished its call and has handed over. */

@@ -41,7 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** What {@code docs/spring.md} says of transactions. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
-@SuppressWarnings({"unused", "EffectivelyPrivate"}) // The container calls the methods.
+@SuppressWarnings("unused") // The container calls the methods.
 class TransactionTests extends Applications {
 
     private static final String WARNING = "appends in a transaction";
