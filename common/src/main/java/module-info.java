@@ -15,7 +15,7 @@ open module synod.common {
     exports io.synod.acceptor.setup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.acceptor.state to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.acceptor.view to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.answer to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.answer to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.backup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.checkpoint to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.client to synod.client, synod.embedded, synod.node, synod.storage;

@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.answer.ErasureList;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.read.ConsumerClient;
@@ -473,6 +474,18 @@ public final class Log<T> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnknownOutcomeException("interrupted while erasing '" + stream + "'; it may have been erased");
+        }
+    }
+
+    /** The Spring Boot starter calls this by reflection, because the answer's type is no API. */
+    ErasureList erasuresAfter(long instance, List<String> streams) {
+        try {
+            return new ErasureClient(learners).list(instance, streams);
+        } catch (Failure e) {
+            throw SynodException.of(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SynodException("interrupted while listing erasures", e);
         }
     }
 

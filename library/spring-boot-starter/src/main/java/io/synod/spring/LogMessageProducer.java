@@ -178,7 +178,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
                 claim -> store != null ? cursorIn(store, names.length > 0)
                         : BookmarkCursor.inLog(Objects.requireNonNull(claim), null),
                 (one, epoch) -> observations.observe(key, one, () -> sendMessage(messageOf(one.getFirst(), epoch))),
-                1, 0, hungAfter), true);
+                1, 0, hungAfter, null), true);
         container = started;
         started.start();
     }

@@ -1,5 +1,6 @@
 package io.synod.internal.read;
 
+import io.synod.answer.ErasureList;
 import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ErasureState;
@@ -10,6 +11,9 @@ import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.read.LogEnd;
+import io.synod.protocol.read.PageRequest;
+import io.synod.protocol.read.ReadRequest;
+import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.submission.concurrent.HostPolicy;
@@ -154,6 +158,24 @@ public final class ErasureClient {
             }
         }
         return state;
+    }
+
+    /**
+     * Returns a page of the erasures after an instance. The last page reaches as far as anything was delivered before
+     * the call, and its {@code next} says how far that is.
+     *
+     * @param streams any that the caller may read
+     * @throws Failure if no learner gives an answer
+     */
+    public ErasureList list(long after, List<String> streams) throws InterruptedException {
+        PageRequest probe =
+                new PageRequest(ReadRequest.of(ReadStart.Edge.LATEST, LogId.UNKNOWN, streams), false, 1, null);
+        return learners.<ErasureList>ask(learners.beginningWith(null), learner -> {
+            long end = learner.page(probe).last();
+            ErasureList page = learner.erasuresAfter(after);
+            return page.more() ? page : new ErasureList(page.logId(), page.erasures(), Math.max(end, page.next()),
+                    false, page.complete(), page.gaps(), page.inherited(), page.stale());
+        }, (learner, why) -> new Failure(why.reason(), why)).answer();
     }
 
     private static Failure failureOf(LearnerCalls learner, LearnerException why) {

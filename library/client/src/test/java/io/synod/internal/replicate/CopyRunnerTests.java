@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Command;
 import io.synod.MachineRig;
+import io.synod.answer.ErasureList;
 import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.read.LocalObjectFeed;
 import io.synod.internal.read.ObjectFeed;
@@ -136,6 +137,11 @@ class CopyRunnerTests {
 
         @Override
         public ErasureState erasure(long instance) throws IOException {
+            throw notServed();
+        }
+
+        @Override
+        public ErasureList erasuresAfter(long instance) throws IOException {
             throw notServed();
         }
 

@@ -1,5 +1,6 @@
 package io.synod.embedded.internal;
 
+import io.synod.answer.ErasureList;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.read.learner.ConsumerAction;
@@ -15,6 +16,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.BinaryPages;
+import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
@@ -131,6 +133,11 @@ final class InProcessLearner implements LearnerCalls {
                 ? new StreamErasures(learner).latest() : new StreamErasures(learner).progress(instance));
         return new ErasureState(LogId.parse(progress.logId()), progress.instance(), progress.complete(),
                 progress.missing(), null);
+    }
+
+    @Override
+    public ErasureList erasuresAfter(long instance) throws IOException, InterruptedException {
+        return read(learner -> new ErasureReports(learner).list(instance, null, null));
     }
 
     @Override

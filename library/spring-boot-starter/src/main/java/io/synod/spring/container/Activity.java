@@ -32,6 +32,7 @@ public final class Activity {
     private volatile @Nullable Call call;
     private volatile @Nullable String stuck;
     private volatile @Nullable Failure lastFailure;
+    private int attempts;
 
     Activity(Endpoint endpoint) {
         this.endpoint = endpoint;
@@ -60,7 +61,13 @@ public final class Activity {
         handled.addAndGet(values);
     }
 
+    /** Counts a failed attempt, and returns the number since the last progress, also under former claims. */
+    int countAttempt() {
+        return ++attempts;
+    }
+
     void recovered() {
+        attempts = 0;
         stuck = null;
     }
 

@@ -57,6 +57,20 @@ public final class BookmarkCursor extends PacedCursor<Position> implements Curso
     }
 
     @Override
+    public @Nullable Position erasuresFrom() {
+        return stored();
+    }
+
+    @Override
+    public void erase(Position next, Position erasuresFrom, Runnable handler) {
+        handler.run();
+        flush();
+        if (Positions.isBefore(stored(), next)) {
+            moveTo(next, false);
+        }
+    }
+
+    @Override
     public void keepUp(@Nullable Position reached, boolean isAtEnd) {
         super.keepUp(movesWhenIdle ? reached : null, isAtEnd);
     }

@@ -18,10 +18,32 @@ public interface Cursor extends ConsumerCursor<Position> {
         }
     }
 
+    /** Ends a claim without a failure. The message continues the sentence "The listener ...". */
+    final class HandoverException extends SynodException {
+
+        private static final long serialVersionUID = 1;
+
+        public HandoverException(String message) {
+            super(message);
+        }
+    }
+
     /** Carries out a pending reset, and returns where to read on; null for the earliest value. */
     @Nullable
     Position load() throws InterruptedException;
 
     /** Runs the handler of a parked value. The caller unparks the value afterwards. */
     void retry(Position parked, Runnable handler);
+
+    /** Returns the position from whose instance on erasures have yet to be handled; null for all erasures. */
+    @Nullable
+    Position erasuresFrom();
+
+    /**
+     * Runs the handler of erasures.
+     *
+     * @param next where the cursor moves to, unless it is further already
+     * @param erasuresFrom the new value of {@link #erasuresFrom}
+     */
+    void erase(Position next, Position erasuresFrom, Runnable handler);
 }

@@ -11,12 +11,15 @@ import io.synod.consumer.ConsumerLoop;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
 
@@ -30,6 +33,10 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
     private static final Duration IDLE_WAIT = Duration.ofMillis(250);
     private static final long PAUSE_STEP_MILLIS = 100;
     private static final long BATCH_BYTES_MAX = 8 << 20;
+    /** A listener gives way after this many failed attempts, which take about six seconds. */
+    private static final int ATTEMPTS_BEFORE_YIELD = 7;
+    /** If no standby has taken over, the listener gives way again after this many more. */
+    private static final int ATTEMPTS_BETWEEN_YIELDS = 3;
 
     private final Endpoint endpoint;
     private final @Nullable ConsumerClaim<byte[]> claim;
@@ -43,6 +50,12 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
     private @Nullable Throwable valueFailure;
     private Duration wait = IDLE_WAIT;
     private boolean isClosed;
+    private boolean hasYielded;
+    private @Nullable ErasureOrder erasures;
+    /** The values that were polled, and that follow an erasure. */
+    private final Deque<StreamEntry<byte[]>> ahead = new ArrayDeque<>();
+    /** The reader's position at an erasure that has failed. Nothing before it counts as progress. */
+    private @Nullable Position erasing;
 
     Delivery(Endpoint endpoint, @Nullable ConsumerClaim<byte[]> claim, Cursor cursor, Activity activity,
             CountDownLatch stop) {
@@ -54,12 +67,12 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
         this.stop = stop;
     }
 
-    /** Returns when the container stops or the claim is lost. */
-    void run() throws InterruptedException {
+    /** Returns false when the container stops or the claim is over, and true if a stuck listener gives way. */
+    boolean run() throws InterruptedException {
         while (goesOn()) {
             try {
                 read();
-            } catch (Cursor.UselessClaimException e) {
+            } catch (Cursor.UselessClaimException | Cursor.HandoverException e) {
                 throw e;
             } catch (Exception | Error e) {
                 returned();
@@ -70,9 +83,11 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
                 onFailure(e);
             }
         }
-        if (!isLost()) {
+        // The failure of a stuck listener may be that its position cannot be stored.
+        if (!isLost() && !hasYielded) {
             cursor.flush();
         }
+        return hasYielded;
     }
 
     /** Ends a wait for values. */
@@ -89,7 +104,7 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
 
     @Override
     protected boolean goesOn() {
-        return stop.getCount() > 0 && !isLost() && !isClosed;
+        return stop.getCount() > 0 && !isLost() && !isClosed && !hasYielded && !endpoint.isOutranked();
     }
 
     @Override
@@ -105,6 +120,10 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
         calling(null);
         Position next = cursor.load();
         returned();
+        ahead.clear();
+        PositionStore store = endpoint.store();
+        BiConsumer<String, Position> method = store == null ? null : store.projection().erasure();
+        erasures = store == null || method == null ? null : new ErasureOrder(store.projection(), method, cursor);
         try (LogReader<byte[]> open = claim != null ? claim.follow(next)
                 : next == null ? endpoint.stream().followAll() : endpoint.stream().follow(next)) {
             reader = open;
@@ -119,7 +138,8 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
         LogReader<byte[]> open = Objects.requireNonNull(reader);
         long bytes = 0;
         while (batch.size() < countMax && bytes < BATCH_BYTES_MAX) {
-            StreamEntry<byte[]> entry = open.pollEntry(batch.isEmpty() ? wait : Duration.ZERO);
+            StreamEntry<byte[]> entry =
+                    ahead.isEmpty() ? open.pollEntry(batch.isEmpty() ? wait : Duration.ZERO) : ahead.removeFirst();
             if (entry == null) {
                 break;
             }
@@ -127,12 +147,38 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
             bytes += entry.isErased() ? 0 : entry.value().length;
         }
         wait = batch.isEmpty() ? IDLE_WAIT : Duration.ZERO;
+        if (erasures != null) {
+            eraseBefore(batch, erasures);
+        }
         return batch;
+    }
+
+    /** Handles the erasures before a batch, and ends the batch before the next erasure. */
+    private void eraseBefore(List<StreamEntry<byte[]>> batch, ErasureOrder order) throws InterruptedException {
+        boolean hasValue = !batch.isEmpty();
+        Position reached = hasValue ? batch.getFirst().position() : position();
+        if (reached == null) {
+            return;
+        }
+        for (Runnable due = order.dueAt(reached, hasValue); due != null; due = order.dueAt(reached, hasValue)) {
+            if (!awaitHeld()) {
+                throw new SynodException("the claim has ended before an erasure");
+            }
+            erasing = reached;
+            calling(null);
+            due.run();
+            returned();
+        }
+        erasing = Positions.isBefore(reached, erasing) ? erasing : null;
+        int count = order.countBeforeNext(batch);
+        while (batch.size() > count) {
+            ahead.addFirst(batch.removeLast());
+        }
     }
 
     @Override
     protected @Nullable Position position() {
-        return Objects.requireNonNull(reader).position();
+        return ahead.isEmpty() ? Objects.requireNonNull(reader).position() : ahead.getFirst().position();
     }
 
     @Override
@@ -150,7 +196,8 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
             return false;
         }
         calling(null);
-        cursor.keepUp(reached, isAtEnd);
+        // After a batch the reader may have passed erasures that are not handled yet.
+        cursor.keepUp(isAtEnd || erasures == null ? reached : null, isAtEnd);
         returned();
         return true;
     }
@@ -219,6 +266,9 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
 
     @Override
     protected void progressed() {
+        if (erasing != null) {
+            return;
+        }
         valueFailure = null;
         activity.recovered();
         if (claim != null) {
@@ -254,11 +304,16 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
         }
         StreamEntry<byte[]> entry = values.size() == 1 ? values.getFirst() : null;
         activity.failed(entry, cause);
+        int inAll = activity.countAttempt();
         if (claim != null) {
-            claim.failed(entry, cause, attempts);
+            claim.failed(entry, cause, inAll);
         }
-        long millis = waitMillisAfter(attempts);
-        while (millis > 0 && !isLost() && !stop.await(PAUSE_STEP_MILLIS, TimeUnit.MILLISECONDS)) {
+        // A new claim would count the attempts before parking from the beginning.
+        boolean willPark = valueFailure != null && endpoint.parkAfter() > 0;
+        hasYielded = endpoint.store() != null && !willPark && inAll >= ATTEMPTS_BEFORE_YIELD
+                && attempts >= ATTEMPTS_BETWEEN_YIELDS;
+        long millis = waitMillisAfter(inAll);
+        while (millis > 0 && goesOn() && !stop.await(PAUSE_STEP_MILLIS, TimeUnit.MILLISECONDS)) {
             millis -= PAUSE_STEP_MILLIS;
         }
     }

@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param cursors makes the cursor of a claim, which is null if the endpoint is no consumer
  * @param handler decodes and handles 1 to {@code batchSize} values at an epoch
  * @param parkAfter after how many failed attempts a value is parked; 0 for never
+ * @param store null if the endpoint is no listener
  */
 public record Endpoint(String name, String title, LogStream<byte[]> stream,
         @Nullable Supplier<LogConsumer<byte[]>> consumers, Function<@Nullable ConsumerClaim<byte[]>, Cursor> cursors,
         ObjLongConsumer<List<StreamEntry<byte[]>>> handler, int batchSize, int parkAfter,
-        Duration hungAfter) {}
+        Duration hungAfter, @Nullable PositionStore store) {
+
+    boolean isOutranked() {
+        return store != null && store.isOutranked();
+    }
+}

@@ -16,6 +16,8 @@ public final class ListenerContainer {
 
     private static final LogAccessor logger = new LogAccessor(ListenerContainer.class);
     private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(20);
+    /** Standbys claim four times a second, so one of them comes first. */
+    private static final long YIELD_MILLIS = 750;
 
     private final Endpoint endpoint;
     private final Activity activity;
@@ -37,6 +39,10 @@ public final class ListenerContainer {
     public synchronized void start() {
         if (!isRunning()) {
             run = new Run(run == null ? null : run.thread);
+            PositionStore store = endpoint.store();
+            if (store != null) {
+                store.onStart(() -> activity.heldClaim() != null).forEach(run::begin);
+            }
             run.thread.start();
         }
     }
@@ -73,22 +79,51 @@ public final class ListenerContainer {
                     .unstarted(() -> runAfter(former));
         }
 
+        /** Each chore has a thread, so one that waits for the cluster delays none that needs only the database. */
+        void begin(PositionStore.Chore chore) {
+            Thread.ofPlatform().name(thread.getName() + "-" + chore.name()).daemon().start(() -> repeat(chore));
+        }
+
+        private void repeat(PositionStore.Chore chore) {
+            boolean hasFailed = false;
+            while (true) {
+                try {
+                    if (stop.await(chore.period().toMillis(), TimeUnit.MILLISECONDS)) {
+                        return;
+                    }
+                    chore.work().run();
+                    hasFailed = false;
+                } catch (InterruptedException | RuntimeException e) {
+                    if (!hasFailed && stop.getCount() > 0) {
+                        logger.warn(endpoint.title() + " cannot check its " + chore.name() + " at present: " + e);
+                    }
+                    hasFailed = true;
+                }
+            }
+        }
+
         private void runAfter(@Nullable Thread former) {
             int failures = 0;
+            long pauseMillis = 0;
             while (stop.getCount() > 0 || former != null && former.isAlive()) {
                 try {
                     // A handler may have outlasted its stop.
                     if (former != null) {
                         former.join();
                     }
-                    if (!stop.await(ConsumerLoop.waitMillisAfter(failures), TimeUnit.MILLISECONDS)) {
-                        claimAndDeliver();
-                    }
+                    boolean hasYielded = !stop.await(pauseMillis, TimeUnit.MILLISECONDS) && !endpoint.isOutranked()
+                            && claimAndDeliver();
                     failures = 0;
-                    activity.recovered();
+                    pauseMillis = hasYielded || endpoint.isOutranked() ? YIELD_MILLIS : 0;
+                    if (!hasYielded) {
+                        activity.recovered();
+                    }
+                } catch (Cursor.HandoverException e) {
+                    logger.info(endpoint.title() + " " + e.getMessage());
+                    pauseMillis = 0;
                 } catch (Exception | Error e) {
                     // The container interrupts nothing, so an interrupt is a handler's, and is a failure like others.
-                    failures++;
+                    pauseMillis = ConsumerLoop.waitMillisAfter(++failures);
                     if (stop.getCount() > 0) {
                         activity.failed(null, e);
                     } else {
@@ -101,27 +136,31 @@ public final class ListenerContainer {
             activity.recovered();
         }
 
-        private void claimAndDeliver() throws InterruptedException {
+        /** Returns whether the endpoint is stuck, and gives way. */
+        private boolean claimAndDeliver() throws InterruptedException {
             if (consumer == null) {
-                deliver(null);
-                return;
+                return deliver(null);
             }
             activity.claiming();
             try (ConsumerClaim<byte[]> claim = consumer.claim()) {
-                if (claim != null) {
-                    activity.claimed(claim);
-                    deliver(claim);
-                    if (stop.getCount() > 0) {
-                        logger.info(endpoint.title() + " claims again after a reset, a skip or a takeover");
-                    }
+                if (claim == null) {
+                    return false;
                 }
+                activity.claimed(claim);
+                boolean hasYielded = deliver(claim);
+                if (stop.getCount() > 0) {
+                    logger.info(endpoint.title() + (hasYielded ? " is stuck, and lets a standby try"
+                            : endpoint.isOutranked() ? " gives way to a higher revision"
+                                    : " claims again after a reset, a skip or a takeover"));
+                }
+                return hasYielded;
             }
         }
 
-        private void deliver(@Nullable ConsumerClaim<byte[]> claim) throws InterruptedException {
+        private boolean deliver(@Nullable ConsumerClaim<byte[]> claim) throws InterruptedException {
             Delivery begun = new Delivery(endpoint, claim, endpoint.cursors().apply(claim), activity, stop);
             delivery = begun;
-            begun.run();
+            return begun.run();
         }
 
         void end() {

@@ -1,8 +1,10 @@
 package io.synod.spring.container;
 
 import io.synod.ConsumerClaim;
-import io.synod.LogConsumer;
 import io.synod.Position;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The place that has a listener's true position. Thread-safe. */
@@ -16,21 +18,46 @@ public interface PositionStore {
      */
     record Progress(@Nullable Position next, long generation) {}
 
-    Cursor cursor(ConsumerClaim<byte[]> claim, ResetHook hook);
+    /** Work that is repeated beside the listener, also while it stands by. */
+    record Chore(String name, Duration period, Runnable work) {}
+
+    Projection projection();
+
+    Cursor cursor(ConsumerClaim<byte[]> claim);
 
     Progress progress();
 
+    /** Is told that the listener starts, and returns its chores until the next stop. */
+    default List<Chore> onStart(BooleanSupplier isOwner) {
+        return List.of();
+    }
+
+    /** Returns whether a higher revision of the listener runs, so that this process must not own the consumer. */
+    default boolean isOutranked() {
+        return false;
+    }
+
+    /** Returns why the tables of a standby stand still; null if they do not. */
+    default @Nullable String standbyProblem() {
+        return null;
+    }
+
+    /** Is told, during the handler's call, of an event whose type this release does not know. */
+    default void onUnknownEvent(Position event) {
+        projection().warnings().set("unknown", "has passed an event of an unknown type at " + event);
+    }
+
     /** The consumer in the log, which is moved after the handler has returned. */
-    record InLog(LogConsumer<byte[]> consumer) implements PositionStore {
+    record InLog(Projection projection) implements PositionStore {
 
         @Override
-        public Cursor cursor(ConsumerClaim<byte[]> claim, ResetHook hook) {
-            return BookmarkCursor.inLog(claim, hook);
+        public Cursor cursor(ConsumerClaim<byte[]> claim) {
+            return BookmarkCursor.inLog(claim, projection.hook());
         }
 
         @Override
         public Progress progress() {
-            return new Progress(consumer.position(), 0);
+            return new Progress(projection.unclaimed().position(), 0);
         }
     }
 }

@@ -20,6 +20,15 @@ import org.springframework.core.log.LogAccessor;
 public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Consumer<Position> method,
         boolean takesPosition) {
 
+    /**
+     * What comes of a listener's streams from an origin on.
+     *
+     * @param from the position that the application's method gets
+     * @param skipsValues whether a retained value lies before the origin
+     * @param isWhole whether every value comes that the streams ever had
+     */
+    public record Replay(Position from, boolean skipsValues, boolean isWhole) {}
+
     private static final LogAccessor logger = new LogAccessor(ResetHook.class);
     private static final Position FIRST = new Position("0000000000000000", 1, 0);
 
@@ -50,7 +59,7 @@ public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Con
         return call == null ? () -> {} : call;
     }
 
-    private String obstacle() {
+    public String obstacle() {
         return method == null ? "the listener has no @SynodReset method that could undo them; add one"
                 : "the @SynodReset method would also clear values that do not come again, since they lie before that"
                         + " place or are no longer retained; give the method a Position parameter, or reset to the"
@@ -62,17 +71,26 @@ public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Con
         if (undo == null) {
             return null;
         }
-        Position origin = claim.origin();
+        Replay replay = replayFrom(claim.origin());
+        if (!claim.awaitHeld()) {
+            throw new SynodException("the claim has ended before the reset");
+        }
+        return canUndo(replay) ? () -> undo.accept(replay.from()) : null;
+    }
+
+    public boolean canUndo(Replay replay) {
+        return method != null && (replay.isWhole() || takesPosition);
+    }
+
+    /** Asks the log. The origin is null for the earliest value. */
+    public Replay replayFrom(@Nullable Position origin) throws InterruptedException {
         try (LogReader<byte[]> reader = stream.followAll()) {
             StreamEntry<byte[]> first =
                     Positions.first(reader, origin == null ? FIRST : origin, Positions.SEARCH_TIMEOUT);
             Position earliest = first == null ? Objects.requireNonNull(reader.position()) : first.position();
             boolean isWhole = reader.isComplete() && !Positions.isBefore(earliest, origin);
             Position from = isWhole ? new Position(earliest.log(), 1, 0) : origin == null ? earliest : origin;
-            if (!claim.awaitHeld()) {
-                throw new SynodException("the claim has ended before the reset");
-            }
-            return isWhole || takesPosition ? () -> undo.accept(from) : null;
+            return new Replay(from, Positions.isBefore(earliest, origin), isWhole);
         }
     }
 }

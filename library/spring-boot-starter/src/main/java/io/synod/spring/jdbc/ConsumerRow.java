@@ -1,29 +1,31 @@
 package io.synod.spring.jdbc;
 
-import io.synod.ConsumerClaim;
 import io.synod.Position;
 import io.synod.SynodException;
-import io.synod.spring.container.Cursor;
-import io.synod.spring.container.PositionStore;
-import io.synod.spring.container.ResetHook;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.TransientDataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** One consumer's row in the table {@code synod_consumers}. Thread-safe. */
-public final class ConsumerRow implements PositionStore {
+/** One consumer's row in the table of positions. Thread-safe. */
+final class ConsumerRow {
 
     /**
      * The columns of the row.
@@ -33,8 +35,13 @@ public final class ConsumerRow implements PositionStore {
      */
     record State(@Nullable Position next, long epoch, long generation, @Nullable Position retried) {}
 
+    static final String TABLE_DEFAULT = "synod_consumers";
+
+    /** The SQL states of a table that does not exist, in the usual databases. */
+    private static final List<String> MISSING = List.of("42P01", "42S02", "42S04", "42X05", "42704", "42000", "S0002");
+
     private static final String DDL = """
-            CREATE TABLE synod_consumers (
+            CREATE TABLE %s (
                 consumer      VARCHAR(255) NOT NULL PRIMARY KEY,
                 log_id        VARCHAR(16),
                 next_instance BIGINT NOT NULL,
@@ -46,41 +53,61 @@ public final class ConsumerRow implements PositionStore {
 
     /** A row's {@code xmax} is the transaction that is updating the row. */
     private static final String END_BLOCKER = """
-            SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a JOIN synod_consumers c ON a.backend_xid = c.xmax
+            SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a JOIN %s c ON a.backend_xid = c.xmax
             WHERE c.consumer = ? AND c.epoch <= ?""";
 
     private static final LogAccessor logger = new LogAccessor(ConsumerRow.class);
     private static final int LOCK_SECONDS = 1;
     private static final int STATEMENT_SECONDS = 10;
 
+    final String table;
+    /** Its statements are a part of the thread's transaction. */
+    final JdbcTemplate jdbc;
     private final String consumer;
     private final DataSource dataSource;
-    private final JdbcTemplate jdbc;
     private final TransactionTemplate transactions;
-    private final Supplier<String> logId;
 
     /** Is true once a commit of this process has turned out to be lost. */
     volatile boolean hasLostCommit;
 
-    /** The supplier {@code logId} asks the cluster for the id of its log. */
-    public ConsumerRow(String consumer, DataSource dataSource, TransactionTemplate transactions,
-            Supplier<String> logId) {
+    ConsumerRow(String consumer, String table, DataSource dataSource, TransactionTemplate transactions) {
         this.consumer = consumer;
+        this.table = table;
         this.dataSource = dataSource;
         this.jdbc = new JdbcTemplate(dataSource);
         this.transactions = transactions;
-        this.logId = logId;
     }
 
-    @Override
-    public Cursor cursor(ConsumerClaim<byte[]> claim, ResetHook hook) {
-        return new RowCursor(this, claim, hook, logId);
+    ConsumerRow inDefaultTable() {
+        return new ConsumerRow(consumer, TABLE_DEFAULT, dataSource, transactions);
     }
 
-    @Override
-    public Progress progress() {
-        State state = read();
-        return state == null ? new Progress(null, 0) : new Progress(state.next(), state.generation());
+    /** Returns null if the row or its table is missing. Call it outside a transaction. */
+    @Nullable
+    State find() {
+        try {
+            return read();
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException cause && MISSING.contains(String.valueOf(cause.getSQLState()))) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Works as {@link #find} does, also on a database that has no SQL state of its own for a missing table. */
+    @Nullable
+    State findIfReadable() {
+        return this.<Optional<State>>alone(own -> {
+            try {
+                return Optional.ofNullable(read(own));
+            } catch (DataAccessException e) {
+                if (e instanceof TransientDataAccessException || e instanceof DataAccessResourceFailureException) {
+                    throw e;
+                }
+                return Optional.empty();
+            }
+        }).orElse(null);
     }
 
     @Nullable
@@ -90,7 +117,7 @@ public final class ConsumerRow implements PositionStore {
 
     private @Nullable State read(JdbcTemplate through) {
         List<State> rows = through.query("SELECT log_id, next_instance, next_index, epoch, generation, retried"
-                + " FROM synod_consumers WHERE consumer = ?", (row, number) -> {
+                + " FROM " + table + " WHERE consumer = ?", (row, number) -> {
                     String log = row.getString(1);
                     String retried = row.getString(6);
                     return new State(log == null ? null : new Position(log, row.getLong(2), row.getInt(3)),
@@ -101,18 +128,32 @@ public final class ConsumerRow implements PositionStore {
 
     /**
      * Raises the row's epoch, and returns the row. The update waits for the row's lock, so no earlier transaction can
-     * commit afterwards. Each statement commits by itself, so a process that pauses here holds no lock.
+     * commit afterwards.
      */
-    State fence(long epoch) {
+    State fence(long epoch, boolean mayCreate) {
+        return alone(own -> {
+            if (mayCreate) {
+                createIfMissing(own);
+            }
+            raise(own, epoch, isPostgres(own));
+            return Objects.requireNonNull(read(own), "the row in " + table + " was deleted");
+        });
+    }
+
+    static boolean isPostgres(JdbcTemplate through) {
+        return "PostgreSQL"
+                .equals(through.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName()));
+    }
+
+    /** Runs statements that each commit by themselves, so a process that pauses among them holds no lock. */
+    <T> T alone(Function<JdbcTemplate, T> work) {
         try (Connection connection = dataSource.getConnection()) {
             boolean wasAutoCommit = connection.getAutoCommit();
             connection.setAutoCommit(true);
             try {
                 JdbcTemplate own = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
                 own.setQueryTimeout(STATEMENT_SECONDS);
-                createIfMissing(own);
-                raise(own, epoch, "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName()));
-                return Objects.requireNonNull(read(own), "the row in synod_consumers was deleted");
+                return work.apply(own);
             } finally {
                 if (!connection.isClosed()) {
                     connection.setAutoCommit(wasAutoCommit);
@@ -132,7 +173,7 @@ public final class ConsumerRow implements PositionStore {
         }
         if (state == null) {
             try {
-                own.update("INSERT INTO synod_consumers (consumer, next_instance, next_index, epoch, generation)"
+                own.update("INSERT INTO " + table + " (consumer, next_instance, next_index, epoch, generation)"
                         + " VALUES (?, 0, 0, 0, 0)", consumer);
             } catch (DuplicateKeyException e) {
                 logger.debug(e, "a former owner has inserted the row meanwhile");
@@ -142,21 +183,22 @@ public final class ConsumerRow implements PositionStore {
 
     private @Nullable State createTable(JdbcTemplate own) {
         try {
-            own.execute(DDL);
+            own.execute(DDL.formatted(table));
             return null;
         } catch (DataAccessException uncreated) {
             // Another listener may have been quicker.
             try {
                 return read(own);
             } catch (DataAccessException unread) {
-                throw new SynodException("the table synod_consumers can be neither read nor created ("
-                        + uncreated.getMostSpecificCause().getMessage() + "); it needs: " + DDL, unread);
+                throw new SynodException("the table " + table + " can be neither read nor created ("
+                        + uncreated.getMostSpecificCause().getMessage() + "); it needs: " + DDL.formatted(table),
+                        unread);
             }
         }
     }
 
     private void raise(JdbcTemplate own, long epoch, boolean isPostgres) {
-        String raise = "UPDATE synod_consumers SET epoch = ? WHERE consumer = ? AND epoch <= ?";
+        String raise = "UPDATE " + table + " SET epoch = ? WHERE consumer = ? AND epoch <= ?";
         if (isPostgres) {
             try {
                 own.setQueryTimeout(LOCK_SECONDS);
@@ -164,7 +206,7 @@ public final class ConsumerRow implements PositionStore {
                 return;
             } catch (DataAccessException e) {
                 // The caller has the lease, so the lock is that of a paused owner, or of a connection that has broken.
-                if (!own.queryForList(END_BLOCKER, consumer, epoch).isEmpty()) {
+                if (!own.queryForList(END_BLOCKER.formatted(table), consumer, epoch).isEmpty()) {
                     logger.warn("the listener '" + consumer + "' has ended the database session of a former owner");
                 }
             } finally {
@@ -178,17 +220,18 @@ public final class ConsumerRow implements PositionStore {
      * Changes the row and runs the work in one transaction. The update comes first, so a former owner runs no work, and
      * whoever holds a handler's locks also holds the lock of this row.
      *
+     * @param oids the numbers that PostgreSQL must still have for these tables, if they exist
      * @return false, with nothing done, if the row is not as expected
      */
-    boolean change(State from, State to, Runnable work) {
+    boolean change(State from, State to, Map<String, Long> oids, Consumer<TransactionStatus> work) {
         return Objects.equals(true, transactions.execute(status -> {
             if (!TransactionSynchronizationManager.hasResource(dataSource)) {
                 throw new IllegalStateException("the transaction manager does not share its connection with JDBC, so"
                         + " the position cannot be stored in the handler's transaction; give it a JpaDialect");
             }
-            boolean isUpdated = update(from, to);
+            boolean isUpdated = update(from, to, oids);
             if (isUpdated) {
-                work.run();
+                work.accept(status);
                 // Otherwise the transaction would be rolled back without an exception.
                 if (status.isRollbackOnly()) {
                     throw new IllegalStateException("the handler has marked its transaction for rollback");
@@ -198,12 +241,13 @@ public final class ConsumerRow implements PositionStore {
         }));
     }
 
-    private boolean update(State from, State to) {
+    private boolean update(State from, State to, Map<String, Long> oids) {
+        String guard = " AND (to_regclass(?)::oid::bigint <> ?) IS NOT TRUE".repeat(oids.size());
         Position former = from.next();
         Position next = to.next();
-        return jdbc.update("UPDATE synod_consumers SET log_id = ?, next_instance = ?, next_index = ?, generation = ?,"
+        return jdbc.update("UPDATE " + table + " SET log_id = ?, next_instance = ?, next_index = ?, generation = ?,"
                 + " retried = ? WHERE consumer = ? AND epoch = ? AND generation = ? AND next_instance = ?"
-                + " AND next_index = ?", statement -> {
+                + " AND next_index = ?" + guard, statement -> {
                     statement.setString(1, next == null ? null : next.log());
                     statement.setLong(2, next == null ? 0 : next.instance());
                     statement.setInt(3, next == null ? 0 : next.index());
@@ -214,6 +258,11 @@ public final class ConsumerRow implements PositionStore {
                     statement.setLong(8, from.generation());
                     statement.setLong(9, former == null ? 0 : former.instance());
                     statement.setInt(10, former == null ? 0 : former.index());
+                    int last = 10;
+                    for (Map.Entry<String, Long> oid : oids.entrySet()) {
+                        statement.setString(++last, oid.getKey());
+                        statement.setLong(++last, oid.getValue());
+                    }
                 }) == 1;
     }
 }

@@ -7,13 +7,17 @@ import io.synod.SynodException;
 import io.synod.consumer.ConsumerPace;
 import io.synod.spring.container.Cursor;
 import io.synod.spring.container.Positions;
+import io.synod.spring.container.Projection;
+import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
 import io.synod.spring.jdbc.ConsumerRow.State;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
+import org.springframework.transaction.TransactionStatus;
 
 /** A position that is committed with the handler's writes. The consumer in the log only follows it. */
 final class RowCursor implements Cursor {
@@ -23,38 +27,49 @@ final class RowCursor implements Cursor {
     /** An idle listener reads its row this often, to notice a database that is down or was restored. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final String DROPPED = "dropped";
+
+    private final RowStore store;
+    private final Projection projection;
     private final ConsumerRow row;
     private final ConsumerClaim<byte[]> claim;
     private final ResetHook hook;
-    private final Supplier<String> logId;
+    private final TableWatch tables;
     private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
     private State state = new State(null, 0, 0, null);
     private long followedNanos = System.nanoTime();
     private long checkedNanos = System.nanoTime();
 
-    RowCursor(ConsumerRow row, ConsumerClaim<byte[]> claim, ResetHook hook, Supplier<String> logId) {
-        this.row = row;
+    RowCursor(RowStore store, ConsumerClaim<byte[]> claim) {
+        this.store = store;
+        this.projection = store.projection();
+        this.row = store.row;
         this.claim = claim;
-        this.hook = hook;
-        this.logId = logId;
+        this.hook = projection.hook();
+        this.tables = new TableWatch(projection, row, store.notes);
     }
 
     @Override
     public @Nullable Position load() throws InterruptedException {
-        Position committed = state.generation() == claim.generation() ? state.next() : null;
-        state = row.fence(claim.epoch());
-        if (state.epoch() != claim.epoch()) {
-            throw new UselessClaimException("the row in synod_consumers has the epoch " + state.epoch() + ", and this"
-                    + " claim only " + claim.epoch() + "; another owner or another cluster uses the row");
+        State found = row.findIfReadable();
+        boolean isMissing = found == null || found.next() == null && found.generation() != claim.generation();
+        Map<Doubt, Position> doubts = !isMissing ? Map.of()
+                : new MissingRow(projection, row, claim).admit(store.seenGeneration == claim.generation());
+        fence(found == null);
+        store.readNotes();
+        if (store.isOutranked()) {
+            throw new HandoverException("gives way to a higher revision");
         }
-        if (Positions.isBefore(state.next(), committed)) {
-            row.hasLostCommit = true;
-            // This claim would pass the values that it has parked, even those that are no longer parked.
-            throw new UselessClaimException("the database has lost commits, and is no longer at " + committed);
+        if (!store.hasLoaded && state.next() != null && projection.has(Trait.DROPS_TABLES)) {
+            projection.warnings().set(DROPPED, "has kept its position, although ddl-auto drops the tables of entities"
+                    + " at each start. " + projection.howToRebuild());
         }
+        store.hasLoaded = true;
+        tables.load();
         if (state.generation() != claim.generation()) {
-            Position retried = Positions.isBefore(state.retried(), claim.origin()) ? state.retried() : null;
-            change(new State(claim.origin(), claim.epoch(), claim.generation(), retried), reset(), true);
+            beginGeneration(doubts);
+            tables.load();
+            store.readNotes();
         }
         try {
             flush();
@@ -62,11 +77,83 @@ final class RowCursor implements Cursor {
             throw new LogGoneException("the database is at " + state.next() + ", which the log does not have ("
                     + e.getMessage() + "). " + howToRebuild());
         }
+        requireOwnRevision();
+        reviewTables();
         Position retried = state.retried();
         if (retried != null && claim.isPassed(retried)) {
             claim.unpark(retried);
         }
         return state.next();
+    }
+
+    private void fence(boolean mayCreate) {
+        Position committed = state.generation() == claim.generation() ? state.next() : null;
+        state = row.fence(claim.epoch(), mayCreate);
+        if (state.epoch() != claim.epoch()) {
+            throw new UselessClaimException("the row in " + row.table + " has the epoch " + state.epoch() + ", and"
+                    + " this claim only " + claim.epoch() + "; another owner or another cluster uses the row");
+        }
+        if (Positions.isBefore(state.next(), committed)) {
+            row.hasLostCommit = true;
+            // This claim would pass the values that it has parked, even those that are no longer parked.
+            throw new UselessClaimException("the database has lost commits, and is no longer at " + committed);
+        }
+    }
+
+    private void beginGeneration(Map<Doubt, Position> doubts) throws InterruptedException {
+        Runnable undo = reset();
+        Position origin = claim.origin();
+        State to = new State(origin, claim.epoch(), claim.generation(),
+                Positions.isBefore(state.retried(), origin) ? state.retried() : null);
+        ResetHook.Replay replay = hook.replayFrom(origin);
+        boolean isFirst = state.next() == null;
+        boolean isNew = isFirst && origin == null && claim.position() == null;
+        boolean clearsAll = !isNew && replay.isWhole() && hook.canUndo(replay);
+        // Where no rebuild is possible, an operator's reset says that this revision shall take the tables as they are.
+        boolean isOwn = isFirst || !replay.skipsValues() || store.revisions.hasBuilt(state) || !canRebuild();
+        // Values that are erased by now never reach tables that begin empty.
+        Position clean = projection.erasure() == null && (isNew || clearsAll) ? projection.end() : null;
+        expect(row.change(state, to, Map.of(), status -> {
+            undo.run();
+            status.flush();
+            Doubt.removeAll(store.notes);
+            doubts.forEach((doubt, detail) -> doubt.note(store.notes, detail));
+            tables.onReset(isNew, clearsAll);
+            if (isOwn) {
+                store.revisions.adopt(to);
+            }
+            if (clean != null) {
+                store.notes.put(Notes.ERASURES, clean);
+            }
+        }));
+        state = to;
+        projection.warnings().set(DROPPED, null);
+    }
+
+    private boolean canRebuild() throws InterruptedException {
+        return hook.canUndo(hook.replayFrom(null));
+    }
+
+    /** The rebuild is an ordinary reset, so it survives a crash, and the log forgets the parked and skipped values. */
+    private void requireOwnRevision() throws InterruptedException {
+        if (store.revisions.hasBuilt(state)) {
+            return;
+        }
+        if (!canRebuild()) {
+            throw new SynodException("another revision than " + projection.revision() + " has handled values, and "
+                    + hook.obstacle() + ". To go on without a rebuild, run " + projection.commandFor(state.next()));
+        }
+        if (!claim.awaitHeld()) {
+            throw new SynodException("the claim has ended before the rebuild");
+        }
+        projection.unclaimed().resetToEarliest();
+        throw new HandoverException("rebuilds its tables for revision " + projection.revision());
+    }
+
+    private void reviewTables() {
+        if (tables.hasNews()) {
+            expect(row.change(state, state, Map.of(), status -> tables.review(state.next())));
+        }
     }
 
     /** Returns the work that brings the application's tables to the origin of the claim's generation. */
@@ -83,7 +170,7 @@ final class RowCursor implements Cursor {
         }
         // A wrong address of the cluster must not clear the tables.
         boolean isFreshReset = origin != null && !hasLeftOrigin && claim.generation() > state.generation();
-        if (!isFreshReset && !reached.log().equals(logId.get())) {
+        if (!isFreshReset && !reached.log().equals(projection.end().log())) {
             throw new SynodException("the database is at " + reached + ", which is a position of another log. Check"
                     + " the address of the cluster. " + howToRebuild());
         }
@@ -103,19 +190,39 @@ final class RowCursor implements Cursor {
 
     @Override
     public boolean advance(Position next, Runnable handler) {
-        moveTo(next, handler);
+        change(at(next), row.hasLostCommit, status -> {
+            handler.run();
+            if (tables.isSampleDue() && !status.isRollbackOnly()) {
+                // JPA takes its locks only when it writes.
+                status.flush();
+                tables.sample();
+            }
+        });
         pace.moved(false, System.nanoTime());
         return true;
     }
 
-    private void moveTo(Position next, Runnable work) {
-        change(new State(next, state.epoch(), state.generation(), state.retried()), work, row.hasLostCommit);
+    private State at(Position next) {
+        return new State(next, state.epoch(), state.generation(), state.retried());
+    }
+
+    @Override
+    public @Nullable Position erasuresFrom() {
+        return store.notes.position(Notes.ERASURES);
+    }
+
+    @Override
+    public void erase(Position next, Position erasuresFrom, Runnable handler) {
+        change(Positions.isBefore(state.next(), next) ? at(next) : state, false, status -> {
+            handler.run();
+            store.notes.put(Notes.ERASURES, erasuresFrom);
+        });
     }
 
     @Override
     public void retry(Position parked, Runnable handler) {
         if (!parked.equals(state.retried())) {
-            change(new State(state.next(), state.epoch(), state.generation(), parked), handler, true);
+            change(new State(state.next(), state.epoch(), state.generation(), parked), true, status -> handler.run());
         }
     }
 
@@ -123,20 +230,27 @@ final class RowCursor implements Cursor {
      * If a handler swallows the failure of a statement, PostgreSQL turns the commit into a rollback and reports
      * success. The next update notices that. With {@code isChecked}, a further statement makes the culprit itself fail.
      */
-    private void change(State to, Runnable work, boolean isChecked) {
-        expect(row.change(state, to, () -> {
-            work.run();
+    private void change(State to, boolean isChecked, Consumer<TransactionStatus> work) {
+        Consumer<TransactionStatus> all = status -> {
+            work.accept(status);
+            store.revisions.onMoved(to);
             if (isChecked) {
                 var unused = row.read();
             }
-        }));
+        };
+        boolean isDone = row.change(state, to, tables.oids(), all);
+        if (!isDone) {
+            // A migration may have replaced a table by a copy, which is no failure.
+            reviewTables();
+        }
+        expect(isDone || row.change(state, to, tables.oids(), all));
         state = to;
     }
 
     private void expect(boolean isRowAsLeft) {
         checkedNanos = System.nanoTime();
         if (!isRowAsLeft) {
-            throw new SynodException("the row in synod_consumers is not as this owner has left it: there is a new"
+            throw new SynodException("the row in " + row.table + " is not as this owner has left it: there is a new"
                     + " owner, the database was restored, or a commit was rolled back");
         }
     }
@@ -145,12 +259,15 @@ final class RowCursor implements Cursor {
     public void keepUp(@Nullable Position searched, boolean isAtEnd) {
         long now = System.nanoTime();
         Position next = state.next();
-        if (isAtEnd && searched != null && (next == null || !next.log().equals(searched.log())
+        // A consumer at its origin counts as just set by an operator, so it leaves that place at once.
+        boolean leavesOrigin = Objects.equals(next, claim.origin()) && Positions.isBefore(next, searched);
+        if (isAtEnd && searched != null && (next == null || leavesOrigin || !next.log().equals(searched.log())
                 || pace.isIdleMoveDue(searched.instance() - next.instance(), now))) {
-            moveTo(searched, () -> {});
+            change(at(searched), false, status -> {});
             pace.moved(true, now);
         } else if (now - checkedNanos > CHECK_NANOS) {
-            expect(state.equals(row.read()));
+            expect(state.equals(row.find()));
+            reviewTables();
         }
         if (now - followedNanos > FOLLOW_NANOS) {
             flush();

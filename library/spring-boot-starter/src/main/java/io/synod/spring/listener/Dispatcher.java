@@ -1,6 +1,7 @@
 package io.synod.spring.listener;
 
 import io.synod.Codec;
+import io.synod.Position;
 import io.synod.StreamEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.springframework.core.annotation.MergedAnnotations;
 
 /** Decodes values, and gives each to the method with the most specific type, in the order of the log. */
 final class Dispatcher {
@@ -16,8 +19,12 @@ final class Dispatcher {
     private final List<ListenerMethod> methods;
     private final Codec<?> codec;
     private final Map<Class<?>, Optional<ListenerMethod>> byClass = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Boolean> unknown = new ConcurrentHashMap<>();
+    private final Consumer<Position> onUnknown;
 
-    Dispatcher(List<ListenerMethod> methods, Codec<?> codec) {
+    /** @param onUnknown is told of an event of its family's fallback type, unless a method takes exactly that type */
+    Dispatcher(List<ListenerMethod> methods, Codec<?> codec, Consumer<Position> onUnknown) {
+        this.onUnknown = onUnknown;
         this.methods = methods;
         this.codec = codec;
         Map<Class<?>, BeanMethod> taken = new HashMap<>();
@@ -32,6 +39,9 @@ final class Dispatcher {
         List<StreamEntry<Object>> run = new ArrayList<>();
         ListenerMethod current = null;
         for (StreamEntry<Object> entry : entries) {
+            if (unknown.computeIfAbsent(entry.value().getClass(), this::isUnknown)) {
+                onUnknown.accept(entry.position());
+            }
             ListenerMethod method = byClass.computeIfAbsent(entry.value().getClass(), this::methodFor).orElse(null);
             if (method == null) {
                 continue;
@@ -51,6 +61,14 @@ final class Dispatcher {
     private StreamEntry<Object> decoded(StreamEntry<byte[]> entry) {
         return new StreamEntry<>(entry.position(), entry.time(), entry.streams(), entry.headers(),
                 Objects.requireNonNull(codec.decode(entry.value()), "the codec has returned null"));
+    }
+
+    /** The annotation is found by its name, because the application may have no Jackson. */
+    private boolean isUnknown(Class<?> event) {
+        return methods.stream().noneMatch(one -> one.eventClass == event)
+                && MergedAnnotations.from(event, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                        .stream("com.fasterxml.jackson.annotation.JsonTypeInfo")
+                        .anyMatch(info -> info.getClass("defaultImpl") == event);
     }
 
     private Optional<ListenerMethod> methodFor(Class<?> event) {

@@ -4,13 +4,15 @@ import io.synod.ConsumerClaim;
 import io.synod.LogConsumer;
 import io.synod.spring.container.Activity;
 import io.synod.spring.container.ListenerContainer;
+import io.synod.spring.container.PositionStore;
 import io.synod.spring.listener.ListenerStatus.State;
 
 /** The parts of one consumer's listener. */
 record Listener(String name, ListenerContainer container, LogConsumer<byte[]> consumer, ProgressWaits waits,
-        boolean isTransactional, boolean isAutoStartup) {
+        PositionStore store, boolean isAutoStartup) {
 
     ListenerStatus status() {
+        boolean isTransactional = !(store instanceof PositionStore.InLog);
         Activity activity = container.activity();
         Activity.Failure last = activity.lastFailure();
         ListenerStatus.LastError error = last == null ? null
@@ -21,6 +23,7 @@ record Listener(String name, ListenerContainer container, LogConsumer<byte[]> co
         ConsumerClaim<?> claim = activity.heldClaim();
         String hung = activity.hung();
         String problem = hung != null ? hung : activity.stuck();
+        problem = problem == null && claim == null ? store.standbyProblem() : problem;
         State working = claim == null ? State.STANDBY : State.OWNER;
         State state = hung != null ? State.HUNG : problem != null ? State.STUCK : working;
         return claim == null ? new ListenerStatus(state, isTransactional, null, 0, 0, problem, error)

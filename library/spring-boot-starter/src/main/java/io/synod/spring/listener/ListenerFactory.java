@@ -11,11 +11,16 @@ import io.synod.spring.container.Cursor;
 import io.synod.spring.container.Endpoint;
 import io.synod.spring.container.ListenerContainer;
 import io.synod.spring.container.PositionStore;
+import io.synod.spring.container.Projection;
+import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
+import io.synod.spring.container.Warnings;
 import io.synod.spring.observation.HandlerObservations;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,9 +34,11 @@ import org.springframework.util.ClassUtils;
 
 /** Makes a listener from the methods of one consumer, and checks their attributes. */
 record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, List<ListenerMethod> methods,
-        @Nullable BeanMethod reset) {
+        @Nullable BeanMethod reset, @Nullable BeanMethod erasure) {
 
     private static final LogAccessor logger = new LogAccessor(SynodListeners.class);
+    /** The name becomes a part of statements. */
+    private static final String IDENTIFIER = "([\\p{L}_][\\p{L}\\d_]*|\"[\\p{L}\\d_ -]+\")";
 
     static String resolve(ConfigurableListableBeanFactory beans, BeanMethod method, String text) {
         String resolved = Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), "");
@@ -49,18 +56,74 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         Supplier<LogConsumer<byte[]>> consumers =
                 () -> log.consumer(consumer).streams(streams).lease(lease).hungAfter(hungAfter);
         LogConsumer<byte[]> unclaimed = consumers.get();
-        PositionStore store = store(unclaimed);
-        ResetHook hook = hook(stream);
-        Dispatcher dispatcher =
-                new Dispatcher(methods, ListenerCodecs.choose(beans, text("codec", SynodListener::codec, ""), methods));
+        PositionStore store = store(projection(List.of(streams), hook(stream), lease));
+        requireFittingAttributes(store);
+        Dispatcher dispatcher = new Dispatcher(methods,
+                ListenerCodecs.choose(beans, text("codec", SynodListener::codec, ""), methods), store::onUnknownEvent);
         HandlerObservations observations = new HandlerObservations(
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
         Endpoint endpoint = new Endpoint(consumer, "the listener '" + consumer + "'", stream, consumers,
-                claim -> store.cursor(withEpoch(claim), hook),
+                claim -> cursor(store, withEpoch(claim)),
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
-                batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter);
+                batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter, store);
         return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
-                new ProgressWaits(consumer, stream, store), !(store instanceof PositionStore.InLog), isAutoStartup());
+                new ProgressWaits(consumer, stream, store), store, isAutoStartup());
+    }
+
+    private Projection projection(List<String> streams, ResetHook hook, Duration lease) {
+        String table = text("positionTable", SynodListener::positionTable, "");
+        if (!table.isEmpty() && !table.matches(IDENTIFIER + "(\\." + IDENTIFIER + "){0,2}")) {
+            throw new IllegalStateException("positionTable is '" + table + "'; must be a name, such as shop.positions");
+        }
+        List<String> names = methods.stream().map(one -> one.method.beanName() + "." + one.method.declared().getName())
+                .sorted().distinct().toList();
+        return new Projection(consumer, streams, beans.getBean(Synod.class), hook,
+                erasure == null ? null : erasure::invoke, table, number("revision", SynodListener::revision, 0, 0),
+                lease, traits(), List.of(names, streams).hashCode(), new Warnings(consumer));
+    }
+
+    private Set<Trait> traits() {
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        String start = text("startAt", SynodListener::startAt, "earliest");
+        if (start.equals("latest")) {
+            traits.add(Trait.STARTS_AT_END);
+        } else if (!start.equals("earliest")) {
+            throw new IllegalStateException("startAt is '" + start + "'; must be earliest or latest");
+        }
+        if (allMethods().stream().map(BeanMethod::beanName).noneMatch(new DatabaseReach(beans)::leadsToDatabase)) {
+            traits.add(Trait.HAS_NO_TABLES);
+        } else if (String.valueOf(beans.resolveEmbeddedValue(
+                "${spring.jpa.properties.hibernate.hbm2ddl.auto:${spring.jpa.hibernate.ddl-auto:}}"))
+                .matches("create|create-drop|truncate")) {
+            traits.add(Trait.DROPS_TABLES);
+        }
+        return traits;
+    }
+
+    private List<BeanMethod> allMethods() {
+        return Stream.concat(methods.stream().map(one -> one.method),
+                Stream.concat(Stream.ofNullable(reset), Stream.ofNullable(erasure))).toList();
+    }
+
+    private void requireFittingAttributes(PositionStore store) {
+        Projection projection = store.projection();
+        if (store instanceof PositionStore.InLog && (projection.revision() > 0 || !projection.table().isEmpty())) {
+            throw new IllegalStateException("revision and positionTable need a transaction manager");
+        }
+        if (projection.revision() > 0 && (reset == null || projection.has(Trait.STARTS_AT_END))) {
+            throw new IllegalStateException("a revision rebuilds from the earliest value, so it needs a @SynodReset"
+                    + " method, and cannot start at the latest");
+        }
+    }
+
+    private static Cursor cursor(PositionStore store, ConsumerClaim<byte[]> claim) {
+        Projection projection = store.projection();
+        if (projection.has(Trait.STARTS_AT_END) && claim.position() == null && store.progress().generation() == 0) {
+            // A reset makes the end the consumer's origin, so a new database does not get the older values either.
+            projection.unclaimed().reset(projection.end());
+            throw new Cursor.HandoverException("is new, and begins at the end of the log");
+        }
+        return store.cursor(claim);
     }
 
     private static ConsumerClaim<byte[]> withEpoch(@Nullable ConsumerClaim<byte[]> claim) {
@@ -80,14 +143,13 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                 : new ResetHook(consumer, stream, unused -> method.invoke(), false);
     }
 
-    private PositionStore store(LogConsumer<byte[]> unclaimed) {
+    private PositionStore store(Projection projection) {
         String name = text("transactionManager", SynodListener::transactionManager, "");
         if (name.equals("none")) {
-            return new PositionStore.InLog(unclaimed);
+            return new PositionStore.InLog(projection);
         }
         if (ClassUtils.isPresent("org.springframework.transaction.TransactionManager", getClass().getClassLoader())) {
-            PositionStore row = ListenerTransactions.store(beans, consumer, name,
-                    Stream.concat(methods.stream().map(one -> one.method), Stream.ofNullable(reset)).toList());
+            PositionStore row = ListenerTransactions.store(beans, projection, name, allMethods());
             if (row != null) {
                 return row;
             }
@@ -98,7 +160,7 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                     + ListenerTransactions.OPT_OUT);
         }
         logger.info("the listener '" + consumer + "' has no transaction manager, so values may come more than once");
-        return new PositionStore.InLog(unclaimed);
+        return new PositionStore.InLog(projection);
     }
 
     private String[] streams() {

@@ -1,11 +1,13 @@
 package io.synod.spring.listener;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Is down while a listener is stuck or hung. Parked values are only a warning. */
+/** Is down while a listener is stuck or hung. Parked values and doubts about the tables are only warnings. */
 record ListenerHealthIndicator(SynodListeners listeners) implements HealthIndicator {
 
     @Override
@@ -24,8 +26,12 @@ record ListenerHealthIndicator(SynodListeners listeners) implements HealthIndica
                 health.down();
                 details.put("problem", status.problem());
             }
+            List<String> warnings = new ArrayList<>(listener.store().projection().warnings().all());
             if (status.parked() > 0) {
-                details.put("warning", "parked values: " + status.parked() + "; see 'synod consumers'");
+                warnings.addFirst("parked values: " + status.parked() + "; see 'synod consumers'");
+            }
+            if (!warnings.isEmpty()) {
+                details.put("warning", String.join(". Also, ", warnings));
             }
             if (status.lastError() != null) {
                 details.put("lastError", detailsOf(status.lastError()));

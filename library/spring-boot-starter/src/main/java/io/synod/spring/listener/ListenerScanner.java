@@ -27,6 +27,7 @@ final class ListenerScanner {
     private final ConfigurableListableBeanFactory beans;
     private final Map<String, List<ListenerMethod>> methods = new TreeMap<>();
     private final Map<String, BeanMethod> resets = new HashMap<>();
+    private final Map<String, BeanMethod> erasures = new HashMap<>();
 
     private ListenerScanner(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -37,6 +38,7 @@ final class ListenerScanner {
         ListenerScanner scanner = new ListenerScanner(beans);
         scanner.forEach(SynodListener.class, scanner::addListener);
         scanner.forEach(SynodReset.class, scanner::addReset);
+        scanner.forEach(SynodErasure.class, scanner::addErasure);
         return scanner.methods.entrySet().stream().map(one -> scanner.listener(one.getKey(), one.getValue())).toList();
     }
 
@@ -78,20 +80,32 @@ final class ListenerScanner {
         List<Class<?>> parameters = List.of(method.declared().getParameterTypes());
         method.require(parameters.isEmpty() || parameters.equals(List.of(Position.class)),
                 "must take nothing, or a Position");
-        String named = ListenerFactory.resolve(beans, method, annotation.consumer());
+        BeanMethod other = resets.put(consumerOf(method, annotation.consumer(), "@SynodReset"), method);
+        method.require(other == null, "resets the same consumer as " + other);
+    }
+
+    private void addErasure(BeanMethod method, SynodErasure annotation) {
+        method.require(List.of(method.declared().getParameterTypes()).equals(List.of(String.class, Position.class)),
+                "must take a String and a Position");
+        BeanMethod other = erasures.put(consumerOf(method, annotation.consumer(), "@SynodErasure"), method);
+        method.require(other == null, "takes the erasures of the same consumer as " + other);
+    }
+
+    private String consumerOf(BeanMethod method, String attribute, String annotation) {
+        String named = ListenerFactory.resolve(beans, method, attribute);
         List<String> consumers = methods.entrySet().stream()
                 .filter(one -> named.isEmpty()
                         ? one.getValue().stream().anyMatch(its -> its.method.beanName().equals(method.beanName()))
                         : one.getKey().equals(named))
                 .map(Map.Entry::getKey).toList();
-        method.require(consumers.size() == 1, "must name in @SynodReset one of the consumers " + methods.keySet());
-        BeanMethod other = resets.put(consumers.getFirst(), method);
-        method.require(other == null, "resets the same consumer as " + other);
+        method.require(consumers.size() == 1,
+                "must name in " + annotation + " one of the consumers " + methods.keySet());
+        return consumers.getFirst();
     }
 
     private Listener listener(String consumer, List<ListenerMethod> its) {
         try {
-            return new ListenerFactory(beans, consumer, its, resets.get(consumer)).create();
+            return new ListenerFactory(beans, consumer, its, resets.get(consumer), erasures.get(consumer)).create();
         } catch (RuntimeException e) {
             throw new IllegalStateException("the listener '" + consumer + "' of " + its.getFirst().method
                     + " cannot start: " + e.getMessage(), e);

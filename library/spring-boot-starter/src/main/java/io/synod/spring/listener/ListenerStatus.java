@@ -26,7 +26,7 @@ public record ListenerStatus(State state, boolean isTransactional, @Nullable Str
         STANDBY,
         /** It handles the values. */
         OWNER,
-        /** Its last attempt has failed, and it tries again. */
+        /** Its last attempt has failed, and it tries again. Or it stands by, and its database stands still. */
         STUCK,
         /** A call has lasted for longer than {@link SynodListener#hungAfter}. */
         HUNG

@@ -1,8 +1,8 @@
 package io.synod.spring.listener;
 
-import io.synod.Synod;
 import io.synod.spring.container.PositionStore;
-import io.synod.spring.jdbc.ConsumerRow;
+import io.synod.spring.container.Projection;
+import io.synod.spring.jdbc.RowStore;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +36,7 @@ final class ListenerTransactions {
     private ListenerTransactions() {}
 
     /** Returns the consumer's row; null if no manager is named, and the application has none. */
-    static @Nullable PositionStore store(ConfigurableListableBeanFactory beans, String consumer, String named,
+    static @Nullable PositionStore store(ConfigurableListableBeanFactory beans, Projection projection, String named,
             List<BeanMethod> methods) {
         List<String> all =
                 List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class));
@@ -58,8 +58,7 @@ final class ListenerTransactions {
         }
         TransactionTemplate template = new TransactionTemplate(manager);
         methods.forEach(method -> adopt(beans, method, template));
-        Synod synod = beans.getBean(Synod.class);
-        return new ConsumerRow(consumer, dataSource, template, () -> synod.position().join().log());
+        return new RowStore(projection, dataSource, template);
     }
 
     /** A method that joins a transaction cannot set its isolation and timeout, so the template takes them over. */

@@ -53,6 +53,19 @@ public @interface SynodListener {
      */
     String transactionManager() default "";
 
+    /** The table that has the position, with or without its schema; {@code synod_consumers} by default. */
+    String positionTable() default "";
+
+    /** Where a consumer begins that does not exist yet: at the {@code earliest} value by default, or {@code latest}. */
+    String startAt() default "";
+
+    /**
+     * A number to raise when the tables must be made again; 0 by default. The highest revision that runs owns the
+     * consumer, and rebuilds once if another revision has made the tables. It needs a transaction manager and a
+     * {@link SynodReset} method.
+     */
+    String revision() default "";
+
     /** With {@code false}, the listener waits for {@link SynodListeners#start(String)}. */
     String autoStartup() default "";
 }

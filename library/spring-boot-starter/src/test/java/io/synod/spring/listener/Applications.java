@@ -38,14 +38,27 @@ abstract class Applications {
     private final int port = ThreadLocalRandom.current().nextInt(24_000, 24_990);
     Synod synod;
     Log<String> log;
+    Path logDirectory;
     final Map<String, Object> properties = new HashMap<>();
     private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
 
     @BeforeEach
     void open(@TempDir Path directory) {
+        logDirectory = directory;
         synod = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
                 .property("paxos.learner.retention.bytes", "1MB").property("paxos.learner.memory-bytes", "4MB").start();
         log = synod.log(Codec.TEXT);
+    }
+
+    /** Replaces the log by a new one that continues a former log, and whose acceptor's folder is gone. */
+    void continueLog(Path directory, String continues) {
+        synod = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
+                .property("paxos.cluster.continues", continues).property("paxos.cluster.forming-level", "5").start();
+        log = synod.log(Codec.TEXT);
+    }
+
+    Synod connect() {
+        return Synod.connect("synod://127.0.0.1:" + (port + 1_000));
     }
 
     /** Makes an operator's call about a value of the consumer {@code c}. */

@@ -64,10 +64,20 @@ final class Postgres {
         run("pg_ctl", "-m", "immediate", "stop");
     }
 
+    /** Runs a client's program, such as pg_dump. */
+    void client(String program, String... arguments) {
+        run(program, List.of("-d", url().substring("jdbc:".length())), arguments);
+    }
+
     private void run(String program, String... arguments) {
+        run(program, List.of("-D", "data"), arguments);
+    }
+
+    private void run(String program, List<String> target, String... arguments) {
         List<String> words = new ArrayList<>(
                 isRoot ? List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups") : List.of());
-        words.addAll(List.of(programs.resolve(program).toString(), "-D", "data"));
+        words.add(programs.resolve(program).toString());
+        words.addAll(target);
         words.addAll(List.of(arguments));
         Path output = directory.resolve("output");
         try {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Position;
+import io.synod.spring.container.Projection;
 import io.synod.spring.listener.ListenerStatus.State;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -12,6 +13,7 @@ import jakarta.persistence.Id;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -99,11 +101,18 @@ class PostgresProjectionTests extends ProjectionTests {
 
     @Test
     void aValueWhoseHandlerSwallowsAFailedStatementIsNotLost() {
-        afterInsert = _ -> assertThatThrownBy(() -> jdbc.execute("SELECT 1/0")).hasMessageContaining("zero");
-        SynodListeners listeners = start(manager, new Projection());
-        Position bad = append("a");
-        until(() -> listeners.all().getFirst().container().activity().handled() == 1);
-        append("b");
+        // The first transactions end with a query of their locks, which would fail at once.
+        append(Collections.nCopies(30, "a").toArray(String[]::new));
+        Position bad = append("bad", "b");
+        SynodListeners listeners = start(manager, new Object() {
+            @SynodListener(consumer = "c")
+            @SuppressWarnings("unused") // The container calls it.
+            void on(String value) {
+                if (value.equals("bad")) {
+                    assertThatThrownBy(() -> jdbc.execute("SELECT 1/0")).hasMessageContaining("zero");
+                }
+            }
+        });
         awaitProblem(listeners, bad + " in 's'", "aborted");
     }
 
@@ -145,6 +154,8 @@ class PostgresProjectionTests extends ProjectionTests {
             assertThat(table()).isEqualTo("ac");
             assertThat(listeners.status("c").parked()).isEqualTo(1);
             listeners.stop();
+            assertThat(jdbc.queryForList("SELECT 1 FROM synod_consumers WHERE consumer LIKE '%/table/public.seen'"))
+                    .as("the note of the table that JPA has written to").hasSize(1);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.synod.internal.read.learner;
 
+import io.synod.answer.ErasureList;
 import io.synod.cluster.http.Endpoint;
 import io.synod.cluster.http.Endpoint.Body;
 import io.synod.cluster.http.HttpStreamCalls;
@@ -22,6 +23,8 @@ import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +111,25 @@ public abstract class CalledLearner implements LearnerCalls {
     public ErasureState erasure(long instance) throws IOException {
         String which = instance == LearnerCalls.LATEST_ERASURE ? "latest" : Long.toString(instance);
         return erasureOf(endpoint.call(ERASURES + "/" + which, null, STATE_MAX));
+    }
+
+    @Override
+    public ErasureList erasuresAfter(long instance) throws IOException {
+        JsonObject page = JsonObject.parse(get(ERASURES + "?after=" + instance));
+        List<ErasureList.Item> items = new ArrayList<>();
+        for (Object element : page.get("erasures", List.class)) {
+            JsonObject item = whole(element instanceof JsonObject object ? object : null);
+            items.add(new ErasureList.Item(item.get("instance", Long.class), item.get("stream", String.class),
+                    item.get("before", String.class), item.find("time", String.class)));
+        }
+        List<ErasureList.Gap> gaps = new ArrayList<>();
+        for (Object element : page.get("gaps", List.class)) {
+            JsonObject gap = whole(element instanceof JsonObject object ? object : null);
+            gaps.add(new ErasureList.Gap(gap.get("firstInstance", Long.class), gap.get("lastInstance", Long.class)));
+        }
+        return new ErasureList(page.get("logId", String.class), items, page.get("next", Long.class),
+                page.get("more", Boolean.class), page.get("complete", Boolean.class), gaps,
+                page.get("inherited", Long.class).intValue(), page.find("stale", String.class));
     }
 
     private ErasureState erasureOf(ServiceCalls.Answer answer) throws IOException {

@@ -1,5 +1,6 @@
 package io.synod.internal.read.learner;
 
+import io.synod.answer.ErasureList;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.read.ListRequest;
@@ -85,6 +86,9 @@ public interface LearnerCalls extends SnapshotCalls {
      * @param instance may be {@link #LATEST_ERASURE}
      */
     ErasureState erasure(long instance) throws IOException, InterruptedException;
+
+    /** Returns a page of the erasures that this learner has delivered after an instance. */
+    ErasureList erasuresAfter(long instance) throws IOException, InterruptedException;
 
     /**
      * Makes one attempt at a call about a consumer.

@@ -1,0 +1,36 @@
+package io.synod.spring.container;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.log.LogAccessor;
+
+/** What may be wrong with a listener's tables, by topic. Each warning is logged when it appears. Thread-safe. */
+public final class Warnings {
+
+    private static final LogAccessor logger = new LogAccessor(ListenerContainer.class);
+
+    private final String consumer;
+    private final Map<String, String> byTopic = new ConcurrentSkipListMap<>();
+
+    public Warnings(String consumer) {
+        this.consumer = consumer;
+    }
+
+    /** The text continues the sentence "The listener ...". Null takes the topic's warning back. */
+    public void set(String topic, @Nullable String text) {
+        if (text == null) {
+            byTopic.remove(topic);
+            return;
+        }
+        String line = "the listener '" + consumer + "' " + text;
+        if (byTopic.put(topic, line) == null) {
+            logger.warn(line);
+        }
+    }
+
+    public List<String> all() {
+        return List.copyOf(byTopic.values());
+    }
+}

@@ -1,0 +1,87 @@
+package io.synod.spring.jdbc;
+
+import io.synod.Position;
+import io.synod.spring.container.ErasureFeed;
+import io.synod.spring.container.Positions;
+import io.synod.spring.container.Projection;
+import io.synod.spring.jdbc.ConsumerRow.State;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a listener's database with the log from one start to the next stop, also in a standby. One thread runs it,
+ * and any thread may ask for the problem.
+ */
+final class LogWatch implements Runnable {
+
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private final Projection projection;
+    private final ConsumerRow row;
+    private final Notes notes;
+    private final BooleanSupplier isOwner;
+    private @Nullable State last;
+    private long soundNanos = System.nanoTime();
+    private @Nullable ErasureFeed erasures;
+    private @Nullable Position erasuresFrom;
+    private volatile @Nullable String problem;
+
+    LogWatch(Projection projection, ConsumerRow row, Notes notes, BooleanSupplier isOwner) {
+        this.projection = projection;
+        this.row = row;
+        this.notes = notes;
+        this.isOwner = isOwner;
+    }
+
+    @Nullable
+    String problem() {
+        return problem;
+    }
+
+    @Override
+    public void run() {
+        // The consumer follows its owner's row, so the row must be read last.
+        Position consumer = isOwner.getAsBoolean() ? null : projection.unclaimed().position();
+        State state = row.find();
+        Position next = state == null ? null : state.next();
+        if (!Positions.isBefore(next, consumer) || !Objects.equals(state, last)) {
+            soundNanos = System.nanoTime();
+        }
+        last = state;
+        boolean standsStill = System.nanoTime() - soundNanos > projection.lease().multipliedBy(2).plus(GRACE).toNanos();
+        problem = !standsStill ? null : "the listener '" + projection.consumer() + "' stands by, and its consumer is"
+                + " at " + consumer + ", but its database stays at " + Objects.toString(next, "no position")
+                + ". Unless 'synod consumers' shows that the owner is stuck, the owner writes to another database;"
+                + " give each database a consumer of its own";
+        if (next != null && projection.erasure() == null) {
+            ErasureFeed.Erased missed = firstMissedErasure();
+            projection.warnings().set("erasure", missed == null ? null : "has no @SynodErasure method, so its tables"
+                    + " may still have what was erased from '" + missed.stream() + "' at instance " + missed.instance()
+                    + ". Add that method, or rebuild");
+        }
+    }
+
+    private ErasureFeed.@Nullable Erased firstMissedErasure() {
+        Position from = notes.position(Notes.ERASURES);
+        ErasureFeed feed =
+                erasures != null && Objects.equals(from, erasuresFrom) ? erasures : new ErasureFeed(projection, from);
+        erasures = feed;
+        erasuresFrom = from;
+        for (var next = feed.peek(Long.MAX_VALUE); !next.isEmpty(); next = feed.peek(Long.MAX_VALUE)) {
+            for (ErasureFeed.Erased one : next) {
+                if (reads(one.stream())) {
+                    return one;
+                }
+            }
+            var unused = feed.pass(next);
+        }
+        return null;
+    }
+
+    private boolean reads(String stream) {
+        return projection.streams().isEmpty() || projection.streams().stream().anyMatch(
+                read -> read.endsWith("*") ? stream.regionMatches(0, read, 0, read.length() - 1) : stream.equals(read));
+    }
+}

@@ -1,0 +1,67 @@
+package io.synod.spring.jdbc;
+
+import io.synod.Position;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
+
+/**
+ * Short texts that a listener keeps beside its position. Each is a further row of the table of positions, with the text
+ * in the column {@code retried}. So they are restored with the position, and need neither a migration nor a further
+ * privilege. Version 0.5.0 ignores them.
+ *
+ * @param prefix begins the keys of one consumer's notes. It is a hash, since a name could fill the whole column
+ */
+record Notes(JdbcTemplate jdbc, String table, String prefix) {
+
+    /** The position from whose instance on erasures have not reached the tables. */
+    static final String ERASURES = "erasures";
+
+    private static final int TEXT_CHARS_MAX = 64;
+
+    static Notes of(JdbcTemplate jdbc, String table, String consumer) {
+        return new Notes(jdbc, table, "#" + UUID.nameUUIDFromBytes(consumer.getBytes(StandardCharsets.UTF_8)) + "/");
+    }
+
+    Notes through(JdbcTemplate other) {
+        return new Notes(other, table, prefix);
+    }
+
+    /** Returns the notes whose keys continue with a folder's name. */
+    Notes in(String folder) {
+        return new Notes(jdbc, table, prefix + folder + "/");
+    }
+
+    Map<String, String> all() {
+        Map<String, String> all = new TreeMap<>();
+        RowCallbackHandler add = row -> all.put(row.getString(1).substring(prefix.length()), row.getString(2));
+        jdbc.query("SELECT consumer, retried FROM " + table + " WHERE consumer LIKE ? AND retried IS NOT NULL", add,
+                prefix + "%");
+        return all;
+    }
+
+    @Nullable
+    Position position(String key) {
+        String text = all().get(key);
+        return text == null ? null : Position.parse(text);
+    }
+
+    /** A longer text than the column takes is cut. */
+    void put(String key, Object value) {
+        String whole = value.toString();
+        String text = whole.substring(0, Math.min(whole.length(), TEXT_CHARS_MAX));
+        if (jdbc.update("UPDATE " + table + " SET retried = ? WHERE consumer = ?", text, prefix + key) == 0) {
+            jdbc.update("INSERT INTO " + table + " (consumer, next_instance, next_index, epoch, generation, retried)"
+                    + " VALUES (?, 0, 0, 0, 0, ?)", prefix + key, text);
+        }
+    }
+
+    /** The row stays, because the application's role may lack the privilege to delete. */
+    void remove(String key) {
+        jdbc.update("UPDATE " + table + " SET retried = NULL WHERE consumer = ?", prefix + key);
+    }
+}

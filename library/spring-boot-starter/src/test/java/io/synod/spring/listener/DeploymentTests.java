@@ -1,0 +1,107 @@
+package io.synod.spring.listener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.synod.Position;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Instances of different releases beside each other. */
+@Tag("slow")
+@SuppressWarnings("unused") // The container calls the methods.
+class DeploymentTests extends Shops {
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type", defaultImpl = Unknown.class)
+    sealed interface Event {}
+
+    record Paid() implements Event {}
+
+    record Unknown() implements Event {}
+
+    @Test
+    void aHigherRevisionTakesOverAndRebuildsOnceAndARollbackRebuildsAgain() {
+        SynodListeners old = start(manager, new Clearing());
+        Position first = append("a");
+        reach(old, first);
+        properties.put("revision", 2);
+        SynodListeners one = start(manager, new Clearing());
+        SynodListeners two = start(manager, new Clearing());
+        reach(one, first);
+        assertThat(rows()).containsExactly("a2");
+        one.stop();
+        two.stop();
+        two.start();
+        reach(two, append("b"));
+        assertThat(rows()).containsExactly("a2", "b2");
+        assertThat(clearings).hasValue(1);
+        assertThat(old.status("c").state()).isEqualTo(ListenerStatus.State.STANDBY);
+
+        two.stop();
+        until(() -> rows().equals(List.of("a", "b")));
+        assertThat(clearings).hasValue(2);
+    }
+
+    @Test
+    void aRevisionRebuildsAfterAnOwnerThatKnowsNoRevisions() {
+        properties.put("revision", 1);
+        fill(new Clearing());
+        long instance = append("b").instance();
+        jdbc.update("INSERT INTO shop.orders VALUES ('s', ?, 'b')", instance);
+        jdbc.update("UPDATE synod_consumers SET next_instance = ?, next_index = 1 WHERE consumer = 'c'", instance);
+        reach(start(manager, new Clearing()), append("c"));
+        assertThat(rows()).containsExactly("a1", "b1", "c1");
+    }
+
+    @Test
+    void aRollbackThatCannotRebuildWaitsForAnOperator() {
+        properties.put("revision", 1);
+        fill(new Clearing());
+        properties.clear();
+        SynodListeners old = start(manager, new Orders());
+        awaitProblem(old, "another revision than 0");
+        takeLastAdvice(old);
+        reach(old, append("b"));
+        assertThat(rows()).containsExactly("a1", "b");
+    }
+
+    @Test
+    void aStuckOwnerGivesWayToAStandby() {
+        Orders failing = new Orders();
+        failing.afterWrite = _ -> {
+            throw new IllegalStateException("unknown event");
+        };
+        Position written = append("a");
+        awaitProblem(start(manager, failing), "unknown event");
+        reach(start(manager, new Orders()), written);
+        assertThat(rows()).containsExactly("a");
+    }
+
+    @Test
+    void theNextReleaseWarnsOfAnEventThatWasPassedAsUnknownUntilItRebuilds() {
+        Position refund = append("{\"type\":\"Refunded\"}");
+        SynodListeners old = start(manager, new Object() {
+            @SynodListener(consumer = "c")
+            void on(Paid paid) {}
+        });
+        reach(old, refund);
+        old.stop();
+        SynodListeners next = start(manager, new Clearing());
+        awaitHealth(next, "UP", "did not know, the last at " + refund);
+        next.reset("c");
+        until(() -> !health(next).contains("warning"));
+    }
+
+    @Test
+    void onlyAStandbyWithAnotherDatabaseIsDown() {
+        reach(start(manager, new Orders()), append("a"));
+        SynodListeners same = start(manager, new Orders());
+        SynodListeners other =
+                start(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")), new Orders());
+        awaitHealth(other, "DOWN", "a consumer of its own");
+        assertThat(health(same)).startsWith("UP");
+    }
+}
