@@ -5,11 +5,11 @@ import io.synod.SynodException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
@@ -34,6 +34,20 @@ final class ConsumerRow {
      * @param retried the parked value that was applied last, and that the log may still list as parked
      */
     record State(@Nullable Position next, long epoch, long generation, @Nullable Position retried) {}
+
+    /**
+     * The number that PostgreSQL must still have for a table, unless that table is missing.
+     *
+     * @param exists whether the catalog has confirmed the name, so that a statement may have it
+     */
+    record Guard(String table, long oid, boolean exists) {
+
+        /** The subquery only locks the table, so that nobody replaces it between this check and the handler. */
+        String condition() {
+            return " AND (to_regclass(?)::oid::bigint <> ?) IS NOT TRUE"
+                    + (exists ? " AND NOT EXISTS (SELECT 1 FROM " + table + " WHERE false)" : "");
+        }
+    }
 
     static final String TABLE_DEFAULT = "synod_consumers";
 
@@ -220,16 +234,15 @@ final class ConsumerRow {
      * Changes the row and runs the work in one transaction. The update comes first, so a former owner runs no work, and
      * whoever holds a handler's locks also holds the lock of this row.
      *
-     * @param oids the numbers that PostgreSQL must still have for these tables, if they exist
-     * @return false, with nothing done, if the row is not as expected
+     * @return false, with nothing done, if the row or a guarded table is not as expected
      */
-    boolean change(State from, State to, Map<String, Long> oids, Consumer<TransactionStatus> work) {
+    boolean change(State from, State to, List<Guard> guards, Consumer<TransactionStatus> work) {
         return Objects.equals(true, transactions.execute(status -> {
             if (!TransactionSynchronizationManager.hasResource(dataSource)) {
                 throw new IllegalStateException("the transaction manager does not share its connection with JDBC, so"
                         + " the position cannot be stored in the handler's transaction; give it a JpaDialect");
             }
-            boolean isUpdated = update(from, to, oids);
+            boolean isUpdated = update(from, to, guards);
             if (isUpdated) {
                 work.accept(status);
                 // Otherwise the transaction would be rolled back without an exception.
@@ -241,8 +254,8 @@ final class ConsumerRow {
         }));
     }
 
-    private boolean update(State from, State to, Map<String, Long> oids) {
-        String guard = " AND (to_regclass(?)::oid::bigint <> ?) IS NOT TRUE".repeat(oids.size());
+    private boolean update(State from, State to, List<Guard> guards) {
+        String guard = guards.stream().map(Guard::condition).collect(Collectors.joining());
         Position former = from.next();
         Position next = to.next();
         return jdbc.update("UPDATE " + table + " SET log_id = ?, next_instance = ?, next_index = ?, generation = ?,"
@@ -259,9 +272,9 @@ final class ConsumerRow {
                     statement.setLong(9, former == null ? 0 : former.instance());
                     statement.setInt(10, former == null ? 0 : former.index());
                     int last = 10;
-                    for (Map.Entry<String, Long> oid : oids.entrySet()) {
-                        statement.setString(++last, oid.getKey());
-                        statement.setLong(++last, oid.getValue());
+                    for (Guard one : guards) {
+                        statement.setString(++last, one.table());
+                        statement.setLong(++last, one.oid());
                     }
                 }) == 1;
     }

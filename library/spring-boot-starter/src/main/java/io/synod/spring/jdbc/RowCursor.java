@@ -11,6 +11,7 @@ import io.synod.spring.container.Projection;
 import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
 import io.synod.spring.jdbc.ConsumerRow.State;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -113,7 +114,7 @@ final class RowCursor implements Cursor {
         boolean isOwn = isFirst || !replay.skipsValues() || store.revisions.hasBuilt(state) || !canRebuild();
         // Values that are erased by now never reach tables that begin empty.
         Position clean = projection.erasure() == null && (isNew || clearsAll) ? projection.end() : null;
-        expect(row.change(state, to, Map.of(), status -> {
+        expect(row.change(state, to, List.of(), status -> {
             undo.run();
             status.flush();
             Doubt.removeAll(store.notes);
@@ -152,7 +153,7 @@ final class RowCursor implements Cursor {
 
     private void reviewTables() {
         if (tables.hasNews()) {
-            expect(row.change(state, state, Map.of(), status -> tables.review(state.next())));
+            expect(row.change(state, state, List.of(), status -> tables.review(state.next())));
         }
     }
 
@@ -238,12 +239,12 @@ final class RowCursor implements Cursor {
                 var unused = row.read();
             }
         };
-        boolean isDone = row.change(state, to, tables.oids(), all);
+        boolean isDone = row.change(state, to, tables.guards(), all);
         if (!isDone) {
             // A migration may have replaced a table by a copy, which is no failure.
             reviewTables();
         }
-        expect(isDone || row.change(state, to, tables.oids(), all));
+        expect(isDone || row.change(state, to, tables.guards(), all));
         state = to;
     }
 

@@ -4,9 +4,12 @@ import io.synod.Position;
 import io.synod.SynodException;
 import io.synod.spring.container.Cursor;
 import io.synod.spring.container.Projection;
+import io.synod.spring.jdbc.ConsumerRow.Guard;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -67,6 +70,8 @@ final class TableWatch {
     private final ConsumerRow row;
     private final Notes notes;
     private final Map<String, Mark> known = new TreeMap<>();
+    /** The tables that the catalog has had since the last load. */
+    private final Set<String> existing = new HashSet<>();
     private Map<String, Mark> unusedPositions = Map.of();
     private List<Twin> filledByTwins = List.of();
     private boolean isOn;
@@ -83,6 +88,7 @@ final class TableWatch {
     /** Reads the notes. Call it outside a transaction. */
     void load() {
         known.clear();
+        existing.clear();
         samples = 0;
         isOn = ConsumerRow.isPostgres(row.jdbc) && hasCatalog();
         if (isOn) {
@@ -115,10 +121,9 @@ final class TableWatch {
     }
 
     /** Returns the numbers that the tables had when they were last reviewed. */
-    Map<String, Long> oids() {
-        Map<String, Long> oids = new TreeMap<>();
-        known.forEach((table, mark) -> oids.put(table, mark.table()));
-        return oids;
+    List<Guard> guards() {
+        return known.entrySet().stream()
+                .map(one -> new Guard(one.getKey(), one.getValue().table(), existing.contains(one.getKey()))).toList();
     }
 
     /** Reading the locks costs more than a small transaction, so a busy listener does it seldom. */
@@ -258,6 +263,7 @@ final class TableWatch {
     }
 
     private @Nullable Mark markOf(String table) {
+        existing.remove(table);
         return marks(NAMED, row.table, table).get(table);
     }
 
@@ -266,6 +272,7 @@ final class TableWatch {
         RowCallbackHandler add = found -> marks.put(found.getString(1),
                 new Mark(found.getLong(2), found.getLong(3), found.getLong(4), projection.fingerprint()));
         row.jdbc.query(query, add, arguments);
+        existing.addAll(marks.keySet());
         return marks;
     }
 }

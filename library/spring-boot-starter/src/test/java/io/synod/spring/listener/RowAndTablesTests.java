@@ -7,6 +7,7 @@ import io.synod.Position;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -120,6 +121,31 @@ class RowAndTablesTests extends Shops {
         reach(listeners, last);
         assertThat(rows()).containsExactly("c");
         until(() -> !health(listeners).contains("warning"));
+    }
+
+    @Test
+    void aTableThatIsDroppedWhileATransactionWaitsForItGetsNoValue() throws SQLException {
+        SynodListeners listeners = start(manager, new Clearing());
+        reach(listeners, append("a"));
+        try (Connection migration = source.getConnection(); Statement statement = migration.createStatement()) {
+            migration.setAutoCommit(false);
+            statement.execute("DROP TABLE shop.orders;" + ORDERS);
+            append("b");
+            until(() -> !jdbc.queryForList("SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty());
+            migration.commit();
+        }
+        awaitProblem(listeners, "shop.orders was dropped");
+        assertThat(rows()).isEmpty();
+    }
+
+    @Test
+    void aTableThatIsNoLongerWrittenToMayBeDropped() {
+        fill(new Clearing());
+        SynodListeners listeners = start(manager, new Mailer());
+        reach(listeners, append("b"));
+        jdbc.execute("DROP TABLE shop.orders");
+        reach(listeners, append("c"));
+        assertThat(MAILS).containsExactly("b", "c");
     }
 
     @Test
