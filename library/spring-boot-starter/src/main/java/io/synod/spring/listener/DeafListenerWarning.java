@@ -42,7 +42,7 @@ final class DeafListenerWarning implements BeanPostProcessor {
         if (settled == null) {
             madeEarly.put(name, type);
         } else if (settled.add(name)) {
-            logger.warn("the @SynodListener and @SynodReset methods of " + type.getName() + " are never called, because"
+            logger.warn("the listener methods of " + type.getName() + " are never called, because"
                     + " the class of the bean '" + name + "' was not known at the start. Make the bean a singleton"
                     + " whose @Bean method is declared to return that class, or has @Lazy(false)");
         }

@@ -7,7 +7,6 @@ import io.synod.Synod;
 import io.synod.spring.container.PositionStore;
 import io.synod.spring.container.ResetHook;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
 
 /**
@@ -24,22 +23,13 @@ record TestTakeover(Synod synod, PositionStore store, ResetHook hook) {
 
     void run() {
         try {
-            Position reached = reached();
+            Position reached = store.inDatabase();
             if (reached != null) {
                 takeOverFrom(reached.log());
             }
         } catch (RuntimeException e) {
             // A test that does not need this listener can still pass.
             logger.error(e, "the listener '" + hook.consumer() + "' cannot take over the tables of an earlier test");
-        }
-    }
-
-    private @Nullable Position reached() {
-        try {
-            return store instanceof PositionStore.InLog ? null : store.progress().next();
-        } catch (RuntimeException e) {
-            logger.debug(e, "the listener itself creates a missing table, and reports a database that is down");
-            return null;
         }
     }
 
