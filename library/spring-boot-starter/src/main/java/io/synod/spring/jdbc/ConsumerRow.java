@@ -67,7 +67,7 @@ final class ConsumerRow {
 
     /** A row's {@code xmax} is the transaction that is updating the row. */
     private static final String END_BLOCKER = """
-            SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a JOIN %s c ON a.backend_xid = c.xmax
+            SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a JOIN {table} c ON a.backend_xid = c.xmax
             WHERE c.consumer = ? AND c.epoch <= ?""";
 
     private static final LogAccessor logger = new LogAccessor(ConsumerRow.class);
@@ -220,7 +220,7 @@ final class ConsumerRow {
                 return;
             } catch (DataAccessException e) {
                 // The caller has the lease, so the lock is that of a paused owner, or of a connection that has broken.
-                if (!own.queryForList(END_BLOCKER.formatted(table), consumer, epoch).isEmpty()) {
+                if (!own.queryForList(END_BLOCKER.replace("{table}", table), consumer, epoch).isEmpty()) {
                     logger.warn("the listener '" + consumer + "' has ended the database session of a former owner");
                 }
             } finally {
