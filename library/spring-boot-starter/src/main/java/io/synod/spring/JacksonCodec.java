@@ -1,13 +1,15 @@
 package io.synod.spring;
 
 import io.synod.Codec;
+import io.synod.spring.json.CheckedCodec;
+import io.synod.spring.json.EventCodec;
 import java.util.List;
-import tools.jackson.core.JacksonException;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores values as JSON, using the application's Jackson 3 mapper. {@link #events} gives one codec for all events of an
@@ -19,16 +21,10 @@ import tools.jackson.databind.ObjectWriter;
  */
 public final class JacksonCodec<T> implements Codec<T> {
 
-    private final ObjectReader reader;
-    private final ObjectWriter writer;
-    private final JavaType type;
+    private final Codec<T> checked;
 
     private JacksonCodec(ObjectMapper mapper, JavaType type) {
-        this.reader = mapper.readerFor(type);
-        // Containers and generic types need a writer for the declared type. Other values are written by their runtime
-        // class, because a writer for a base class would leave out the properties of its subclasses.
-        this.writer = type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
-        this.type = type;
+        this.checked = new CheckedCodec<>(mapper, type);
     }
 
     /** Returns the codec of a class. */
@@ -45,6 +41,7 @@ public final class JacksonCodec<T> implements Codec<T> {
      * Returns the codec of several types of events. An event is a JSON object whose property {@code type} has the
      * simple name of its class: <code>{"type":"Booked","seat":7}</code>. A name selects only among the declared types,
      * and never loads a class. The codec throws an {@link IllegalArgumentException} for any other name or type.
+     * It reads each event back before it is written, and reports stored fields that a class no longer reads.
      *
      * <p>No annotation is needed. {@code @JsonTypeName} gives a type another name, {@code @JsonSubTypes} gives it
      * several, and {@code @JsonTypeInfo} chooses another property, or a type for unknown names.
@@ -55,7 +52,20 @@ public final class JacksonCodec<T> implements Codec<T> {
      *     the base, or {@code @JsonTypeInfo} asks for anything but a name in a property
      */
     public static <T> Codec<T> events(ObjectMapper mapper, Class<T> base, Class<?>... furtherSubtypes) {
-        return new EventCodec<>(mapper, base, List.of(furtherSubtypes));
+        return events(mapper, base, Map.of(), furtherSubtypes);
+    }
+
+    /**
+     * Returns the codec of {@link #events(ObjectMapper, Class, Class...)} with upcasters, which bring the JSON of old
+     * events into the present form before it is read. The log stays as it is.
+     *
+     * @param upcasters the functions by the stored name of the type, which needs no class any more. A function gets
+     *     each event of its name, on any thread, and must leave one of the present form as it is. It may change and
+     *     return its argument. If it changes the name, the function of the new name runs next
+     */
+    public static <T> Codec<T> events(ObjectMapper mapper, Class<T> base,
+            Map<String, UnaryOperator<ObjectNode>> upcasters, Class<?>... furtherSubtypes) {
+        return new EventCodec<>(mapper, base, List.of(furtherSubtypes), upcasters);
     }
 
     /**
@@ -65,12 +75,7 @@ public final class JacksonCodec<T> implements Codec<T> {
      */
     @Override
     public byte[] encode(T value) {
-        try {
-            return writer.writeValueAsBytes(value);
-        } catch (JacksonException e) {
-            throw new IllegalArgumentException(
-                    "a " + type.toCanonical() + " cannot be written as JSON: " + e.getOriginalMessage(), e);
-        }
+        return checked.encode(value);
     }
 
     /**
@@ -81,16 +86,6 @@ public final class JacksonCodec<T> implements Codec<T> {
      */
     @Override
     public T decode(byte[] bytes) {
-        T value;
-        try {
-            value = reader.readValue(bytes);
-        } catch (JacksonException e) {
-            throw new IllegalArgumentException(
-                    "the value is no " + type.toCanonical() + " in JSON: " + e.getOriginalMessage(), e);
-        }
-        if (value == null) {
-            throw new IllegalArgumentException("the value is no " + type.toCanonical() + " in JSON: it is null");
-        }
-        return value;
+        return checked.decode(bytes);
     }
 }

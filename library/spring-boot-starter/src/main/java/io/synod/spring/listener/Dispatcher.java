@@ -1,32 +1,33 @@
 package io.synod.spring.listener;
 
-import io.synod.Codec;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.MergedAnnotations;
 
 /** Decodes values, and gives each to the method with the most specific type, in the order of the log. */
 final class Dispatcher {
 
     private final List<ListenerMethod> methods;
-    private final Codec<?> codec;
+    /** Gives null for a value that is passed. */
+    private final Function<byte[], @Nullable Object> decoder;
     private final Map<Class<?>, Optional<ListenerMethod>> byClass = new ConcurrentHashMap<>();
     private final Map<Class<?>, Boolean> unknown = new ConcurrentHashMap<>();
     private final Consumer<Position> onUnknown;
 
     /** @param onUnknown is told of an event of its family's fallback type, unless a method takes exactly that type */
-    Dispatcher(List<ListenerMethod> methods, Codec<?> codec, Consumer<Position> onUnknown) {
+    Dispatcher(List<ListenerMethod> methods, Function<byte[], @Nullable Object> decoder, Consumer<Position> onUnknown) {
         this.onUnknown = onUnknown;
         this.methods = methods;
-        this.codec = codec;
+        this.decoder = decoder;
         Map<Class<?>, BeanMethod> taken = new HashMap<>();
         for (ListenerMethod one : methods) {
             BeanMethod other = taken.put(one.eventClass, one.method);
@@ -35,7 +36,7 @@ final class Dispatcher {
     }
 
     void handle(List<StreamEntry<byte[]>> values, long epoch) {
-        List<StreamEntry<Object>> entries = values.stream().map(this::decoded).toList();
+        List<StreamEntry<Object>> entries = decoded(values);
         List<StreamEntry<Object>> run = new ArrayList<>();
         ListenerMethod current = null;
         for (StreamEntry<Object> entry : entries) {
@@ -58,9 +59,15 @@ final class Dispatcher {
         }
     }
 
-    private StreamEntry<Object> decoded(StreamEntry<byte[]> entry) {
-        return new StreamEntry<>(entry.position(), entry.time(), entry.streams(), entry.headers(),
-                Objects.requireNonNull(codec.decode(entry.value()), "the codec has returned null"));
+    private List<StreamEntry<Object>> decoded(List<StreamEntry<byte[]>> values) {
+        List<StreamEntry<Object>> entries = new ArrayList<>(values.size());
+        for (StreamEntry<byte[]> entry : values) {
+            Object event = decoder.apply(entry.value());
+            if (event != null) {
+                entries.add(new StreamEntry<>(entry.position(), entry.time(), entry.streams(), entry.headers(), event));
+            }
+        }
+        return entries;
     }
 
     /** The annotation is found by its name, because the application may have no Jackson. */

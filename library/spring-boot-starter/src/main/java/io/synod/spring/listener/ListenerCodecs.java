@@ -2,24 +2,48 @@ package io.synod.spring.listener;
 
 import io.synod.Codec;
 import io.synod.Log;
+import io.synod.LogStream;
 import io.synod.spring.JacksonCodec;
+import io.synod.spring.json.LoneTypeDecoder;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Chooses the codec of a consumer's methods. */
 final class ListenerCodecs {
 
+    private static final boolean HAS_JACKSON =
+            ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ListenerCodecs.class.getClassLoader());
+
     private ListenerCodecs() {}
 
-    /** The name is that of a bean, or is empty. */
-    static Codec<?> choose(ConfigurableListableBeanFactory beans, String name, List<ListenerMethod> methods) {
+    /**
+     * Returns what decodes a listener's values, and gives null for a value of a type that the listener does not take.
+     *
+     * @param name that of a bean, or empty
+     */
+    static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, String name,
+            List<ListenerMethod> methods, String consumer, LogStream<byte[]> stream) {
+        Codec<?> codec = choose(beans, name, methods);
+        return HAS_JACKSON ? Json.decoder(beans, codec, methods, "the listener '" + consumer + "'", stream)
+                : ofEveryValue(codec);
+    }
+
+    private static Function<byte[], @Nullable Object> ofEveryValue(Codec<?> codec) {
+        return bytes -> Objects.requireNonNull(codec.decode(bytes), "the codec has returned null");
+    }
+
+    private static Codec<?> choose(ConfigurableListableBeanFactory beans, String name, List<ListenerMethod> methods) {
         if (!name.isEmpty()) {
             Class<?> decoded = typeOf(beans, name, Codec.class).toClass();
             methods.forEach(one -> one.method.require(
@@ -71,7 +95,7 @@ final class ListenerCodecs {
         if (family == byte[].class) {
             return Codec.BYTES;
         }
-        if (!ClassUtils.isPresent("tools.jackson.databind.ObjectMapper", ListenerCodecs.class.getClassLoader())) {
+        if (!HAS_JACKSON) {
             throw new IllegalStateException(family.getName() + " needs a Codec bean, or spring-boot-starter-jackson");
         }
         return Json.codec(beans, family, methods.getFirst().eventType);
@@ -91,6 +115,15 @@ final class ListenerCodecs {
 
     /** This class is loaded only if the application has Jackson. */
     private static final class Json {
+
+        static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, Codec<?> codec,
+                List<ListenerMethod> methods, String title, LogStream<byte[]> stream) {
+            if (codec instanceof JacksonCodec<?> && methods.size() == 1) {
+                return LoneTypeDecoder.of(beans.getBeanProvider(JsonMapper.class).getIfUnique(JsonMapper::shared),
+                        codec, methods.getFirst().eventClass, title, stream);
+            }
+            return ofEveryValue(codec);
+        }
 
         static Codec<?> codec(ConfigurableListableBeanFactory beans, Class<?> family, ResolvableType event) {
             JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable(JsonMapper::new);

@@ -59,7 +59,8 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         PositionStore store = store(projection(List.of(streams), hook(stream), lease));
         requireFittingAttributes(store);
         Dispatcher dispatcher = new Dispatcher(methods,
-                ListenerCodecs.choose(beans, text("codec", SynodListener::codec, ""), methods), store::onUnknownEvent);
+                ListenerCodecs.decoder(beans, text("codec", SynodListener::codec, ""), methods, consumer, stream),
+                store::onUnknownEvent);
         HandlerObservations observations = new HandlerObservations(
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
         Endpoint endpoint = new Endpoint(consumer, "the listener '" + consumer + "'", stream, consumers,

@@ -1,4 +1,4 @@
-package io.synod.spring;
+package io.synod.spring.json;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
