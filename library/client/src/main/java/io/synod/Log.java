@@ -16,7 +16,6 @@ import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.read.ListRequest;
 import io.synod.protocol.stream.AppendFindings;
@@ -151,7 +150,7 @@ public final class Log<T> {
         List<AtomicAppend.Value> values = valuesOf(append);
         Tracing.Span span = traced.start(append);
         return span == null ? submit(append, values, key, null)
-                : TracedCalls.within(span, trace -> submit(append, values, key, trace));
+                : TracedCalls.within(span, trace -> submit(append, values, key, trace), learners.valueLimit());
     }
 
     private CompletableFuture<Position> submit(Append<? extends T> append, List<AtomicAppend.Value> values,
@@ -164,10 +163,10 @@ public final class Log<T> {
                 // A single value without conditions or moves cannot conflict, so it is batched like a plain value.
                 Bytes labeled = values.getFirst().labels().attachTo(values.getFirst().bytes());
                 appender.requireStreams();
-                return submit(trace == null ? labeled : trace.addTo(labeled, ProtocolLimits.VALUE_BYTES_USUAL), key);
+                return submit(trace == null ? labeled : trace.addTo(labeled, tracedBytesMax()), key);
             }
             AtomicAppend atomic = atomic(append, values);
-            appender.append(trace == null ? atomic : trace.addTo(atomic, ProtocolLimits.VALUE_BYTES_USUAL),
+            appender.append(trace == null ? atomic : trace.addTo(atomic, tracedBytesMax()),
                     key == null ? null : Bytes.ofUtf8(key), logOf(append), outcome -> complete(position, outcome));
         } catch (StreamCalls.ImpossibleException e) {
             complete(position, e.outcome());
@@ -175,6 +174,12 @@ public final class Log<T> {
             interrupted(position);
         }
         return position;
+    }
+
+    /** An append that is refused for its trace is submitted again, and later values would overtake it meanwhile. */
+    private int tracedBytesMax() throws StreamCalls.ImpossibleException, InterruptedException {
+        appender.requireStreams();
+        return learners.valueLimit().bytes(appender::submitAll);
     }
 
     List<AtomicAppend.Value> valuesOf(Append<? extends T> append) {

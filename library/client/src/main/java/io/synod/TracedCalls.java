@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.internal.read.learner.ValueLimit;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.TraceContext;
 import java.util.concurrent.CompletableFuture;
@@ -35,13 +36,17 @@ final class TracedCalls {
     }
 
     /** Makes an append, and ends its span before the caller learns the outcome. */
-    static CompletableFuture<Position> within(Tracing.Span span, Attempt attempt) {
+    static CompletableFuture<Position> within(Tracing.Span span, Attempt attempt, ValueLimit limit) {
         TraceContext trace = contextOf(span);
         CompletableFuture<Position> outcome;
         try {
-            outcome = attempt.submit(trace).exceptionallyCompose(failure -> trace != null && mayBeDueToTrace(failure)
-                    ? attempt.submit(null)
-                    : CompletableFuture.failedFuture(failure));
+            outcome = attempt.submit(trace).exceptionallyCompose(failure -> {
+                if (trace == null || !mayBeDueToTrace(failure)) {
+                    return CompletableFuture.failedFuture(failure);
+                }
+                limit.doubt();
+                return attempt.submit(null);
+            });
         } catch (RuntimeException e) {
             end(span, e);
             throw e;
@@ -64,7 +69,7 @@ final class TracedCalls {
         return TraceContext.of(span.headers().get(TraceContext.PARENT), span.headers().get(TraceContext.STATE));
     }
 
-    /** The cluster may have a lower limit than usual, and a key from below level 4 matches only the same bytes. */
+    /** The cluster may have lowered its limit, and a key from below level 4 matches only the same bytes. */
     private static boolean mayBeDueToTrace(Throwable failure) {
         return failure instanceof RefusedException refused && (refused.reason() == RefusedException.Reason.TOO_LARGE
                 || refused.reason() == RefusedException.Reason.KEY_OF_ANOTHER_VALUE);

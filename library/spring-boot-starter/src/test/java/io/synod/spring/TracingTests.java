@@ -31,17 +31,22 @@ import io.synod.StreamEntry;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
 import io.synod.spring.observation.HandlerObservations;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -187,6 +192,33 @@ class TracingTests {
             assertThatThrownBy(() -> log.append(Append.of("v".repeat(limit)).to("s")).join())
                     .hasCauseInstanceOf(RefusedException.class);
         });
+    }
+
+    @Test
+    void anAppendWithoutRoomForItsTraceIsNotOvertaken() {
+        withLog(with("paxos.limits.value-bytes-max", "1000B"), TracingTests::assertOrderAtTheLimit);
+    }
+
+    @Test
+    @Tag("slow")
+    void aClientByUrlLearnsTheLimitToo(@TempDir Path directory) {
+        int port = ThreadLocalRandom.current().nextInt(24_000, 24_990);
+        try (Synod member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
+                .property("paxos.limits.value-bytes-max", "1000B").start()) {
+            member.log(Codec.TEXT).append("ready").join();
+            withLog(() -> Synod.connect("synod://127.0.0.1:" + (port + 1_000)), TracingTests::assertOrderAtTheLimit);
+        }
+    }
+
+    private static void assertOrderAtTheLimit(Log<String> log) {
+        for (int round = 0; round < 10; round++) {
+            var _ = log.append(Append.of("a".repeat(960)).to("s"));
+            var _ = log.append(Append.of("b".repeat(880)).and("c").allTo("s"));
+            log.append(EVENT).join();
+        }
+        assertThat(log.stream("s").read().entries().stream()
+                .map(entry -> entry.value().substring(0, 1) + entry.headers().size()).collect(Collectors.joining()))
+                .isEqualTo("a0b0c0e1".repeat(10));
     }
 
     @Test

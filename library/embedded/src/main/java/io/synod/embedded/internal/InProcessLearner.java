@@ -57,11 +57,20 @@ final class InProcessLearner implements LearnerCalls {
     }
 
     private LearnerPart learner() throws IOException {
+        return replica().node().learner();
+    }
+
+    @Override
+    public int valueBytesMax() throws IOException {
+        return replica().node().core().description().valueBytesMax();
+    }
+
+    private EmbeddedReplica replica() throws IOException {
         EmbeddedReplica replica = replicas.get();
         if (replica == null) {
             throw new IOException("it cannot be reached");
         }
-        return replica.node().learner();
+        return replica;
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ public abstract class CalledLearner implements LearnerCalls {
     private static final String ERASURES = "/api/erasures";
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     protected static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final Duration LIMIT_ANSWER_MAX = Duration.ofSeconds(3);
     private static final long FORMER_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
 
@@ -163,6 +165,16 @@ public abstract class CalledLearner implements LearnerCalls {
     protected LearnerException refusalOf(int status, byte[] body) {
         return new LearnerException(status, endpoint + ": " + HttpStreamCalls.refusal(status, body),
                 ProblemDetails.parse(body).type());
+    }
+
+    @Override
+    public int valueBytesMax() throws IOException {
+        ServiceCalls.Answer answer = endpoint.call("/peer/extent", null, LIMIT_ANSWER_MAX);
+        // A learner of an earlier release may lack the call, or its fourth number.
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || bodyOf(answer).length < 4 * Long.BYTES) {
+            return LearnerCalls.super.valueBytesMax();
+        }
+        return (int) ByteBuffer.wrap(answer.body()).getLong(3 * Long.BYTES);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.synod.internal.read.learner;
 import io.synod.answer.ErasureList;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.read.ListRequest;
 import io.synod.protocol.read.LogEnd;
 import io.synod.protocol.read.LogPage;
@@ -105,6 +106,11 @@ public interface LearnerCalls extends SnapshotCalls {
         LogPage page =
                 page(new PageRequest(ReadRequest.of(ReadStart.Edge.LATEST, LogId.UNKNOWN, List.of()), false, 1, null));
         return new LogEnd(page.log(), page.last());
+    }
+
+    /** Returns the size of the largest value that the learner passes on; the usual limit if it cannot tell. */
+    default int valueBytesMax() throws IOException {
+        return ProtocolLimits.VALUE_BYTES_USUAL;
     }
 
     /** Returns what asks the learner about appends. */

@@ -46,6 +46,7 @@ public final class Learners {
     private final int home;
     private final HedgedCalls subscriptions = new HedgedCalls();
     private final HedgedCalls reads = new HedgedCalls();
+    private final ValueLimit valueLimit = new ValueLimit(this);
     private final SnapshotWaiting snapshots = new SnapshotWaiting.OnThreads();
     /** The monitor of this field guards it. */
     private final LearnerComparison<LearnerCalls> comparison = new LearnerComparison<>();
@@ -188,6 +189,10 @@ public final class Learners {
                 (learner, why) -> new Failure(why.kind() != LearnerException.Kind.UNSUPPORTED ? why.reason()
                         : learner + " runs a version that cannot list streams; upgrade the servers", why))
                 .answer();
+    }
+
+    public ValueLimit valueLimit() {
+        return valueLimit;
     }
 
     public SnapshotWaiting snapshots() {
