@@ -165,7 +165,8 @@ public final class ConsumerClaim<T> implements AutoCloseable {
      * Says that the consumer is stuck. Operators see the error, and can skip the value. The log holds only the error's
      * class, and learners keep its message in memory.
      *
-     * @param entry null if the failure concerns no single value
+     * @param entry null if the failure concerns no single value, as that of a batch. Rights and erasure
+     *     protect a message as they protect its entry, so the message must quote no other value
      * @param attempts how often the value has been tried
      */
     public void failed(@Nullable StreamEntry<?> entry, Throwable error, int attempts) {

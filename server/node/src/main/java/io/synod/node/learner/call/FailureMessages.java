@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class FailureMessages {
     /** A longer message is cut after so many code points. */
     public static final int LENGTH_MAX = 500;
     static final int HELD_MAX = 2_000;
+    private static final Pattern LIBRARY_ERROR = Pattern.compile("io\\.synod\\.\\w+");
 
     /** Asks the other learners for their messages, and returns at once. */
     @FunctionalInterface
@@ -65,7 +67,7 @@ public final class FailureMessages {
         ConsumerFailure failure = answer.failure();
         String position = fault.position().isNowhere() ? null : fault.position().toString();
         if (message.isEmpty() || failure == null || !Objects.equals(failure.position(), position)
-                || !fault.error().equals(Objects.toString(failure.error(), "")) || mayBeErased(fault.position())) {
+                || !fault.error().equals(Objects.toString(failure.error(), "")) || mayQuoteErased(answer, fault)) {
             return;
         }
         String text = message.codePointCount(0, message.length()) <= LENGTH_MAX ? message
@@ -79,8 +81,19 @@ public final class FailureMessages {
     }
 
     /** An owner repeats its message with each renewal, and would so bring back what an erasure has removed. */
+    private boolean mayQuoteErased(ConsumerOwnership consumer, ConsumerFault fault) {
+        if (!fault.position().isNowhere()) {
+            return mayBeErased(fault.position());
+        }
+        // A batch names no value, and may hold any that the consumer has not passed. The library's own exceptions
+        // quote none, and tell an operator what to do.
+        LogPosition next = consumer.position() == null ? null : LogPosition.parse(consumer.position());
+        return !LIBRARY_ERROR.matcher(fault.error()).matches()
+                && log.erasures().hasAnyFrom(next == null ? 1 : next.instance());
+    }
+
     private boolean mayBeErased(LogPosition position) {
-        if (position.isNowhere() || !log.erasures().hasAnyFrom(position.instance())) {
+        if (!log.erasures().hasAnyFrom(position.instance())) {
             return false;
         }
         List<LogPosition> intact = new ArrayList<>();
@@ -159,8 +172,12 @@ public final class FailureMessages {
         if (failure == null) {
             return null;
         }
-        return mayRead.test(Objects.toString(failure.stream(), ""))
-                ? failure.with(failure.stream(), textOf(keyOf(consumer, failure))) : failure.with(null, null);
+        if (!mayRead.test(Objects.toString(failure.stream(), ""))) {
+            return failure.with(null, null);
+        }
+        // The message of a batch may quote values of other streams than the one that is named.
+        boolean isShown = failure.position() != null || mayRead.test("");
+        return failure.with(failure.stream(), isShown ? textOf(keyOf(consumer, failure)) : null);
     }
 
     /** Begins to fetch the messages of a consumer that other learners may hold. */

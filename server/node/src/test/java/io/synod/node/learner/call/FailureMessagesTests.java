@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.answer.ConsumerFailure;
 import io.synod.answer.ConsumerOwnership;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.peer.FailureMessage;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
@@ -50,6 +51,30 @@ class FailureMessagesTests {
         }
         assertThat(messageOf(stuck("c0", "noon"))).isNull();
         assertThat(messageOf(stuck("c1", "noon"))).isEqualTo(face.repeat(FailureMessages.LENGTH_MAX) + "...");
+    }
+
+    private ConsumerOwnership reportBatch(@Nullable String next, String error) {
+        ConsumerOwnership consumer = new ConsumerOwnership("log", "a", next, null, null, 2, 1, null, null,
+                new ConsumerFailure(true, false, null, "s", error, null, 1, "noon"), List.of());
+        messages.report(consumer, new ConsumerFault(LogPosition.NOWHERE, "s", error, false, 1), "why");
+        return consumer;
+    }
+
+    @Test
+    void theMessageOfABatchNeedsTheRightToReadTheWholeLog() {
+        ConsumerOwnership consumer = reportBatch(null, "Bad");
+        assertThat(messageOf(consumer)).isEqualTo("why");
+        assertThat(Objects.requireNonNull(messages.shown(consumer, "s"::equals).failure()).message()).isNull();
+    }
+
+    @Test
+    void aRenewalBringsNoMessageOfABatchBackAfterAnErasure() {
+        log.append(Deliveries.of(1));
+        log.erasures().recover(1);
+        assertThat(messageOf(reportBatch(null, "Bad"))).isNull();
+        assertThat(messageOf(reportBatch("1:0", "Bad"))).isNull();
+        assertThat(messageOf(reportBatch("2:0", "Bad"))).isEqualTo("why");
+        assertThat(messageOf(reportBatch("1:0", "io.synod.SynodException"))).isEqualTo("why");
     }
 
     @Test
