@@ -10,6 +10,7 @@ import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.SynodException;
 import io.synod.spring.container.Positions;
+import io.synod.spring.container.Projection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -32,12 +33,13 @@ import tools.jackson.databind.introspect.AnnotatedClassResolver;
 public final class LoneTypeDecoder implements Function<byte[], @Nullable Object> {
 
     private static final String PROPERTY = "type";
+    private static final String VIEW = "view";
     private static final int SEARCHED_MAX = 100_000;
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
     private final ObjectMapper mapper;
     private final Codec<?> codec;
-    private final String title;
+    private final Projection projection;
     private final LogStream<byte[]> stream;
     private final String ownName;
     private final boolean isDeclared;
@@ -45,21 +47,20 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
     private boolean isOneOfTheTypes;
     private boolean hasTakenOthers;
 
-    private LoneTypeDecoder(ObjectMapper mapper, Codec<?> codec, AnnotatedClass type, String title,
-            LogStream<byte[]> stream) {
+    private LoneTypeDecoder(ObjectMapper mapper, Codec<?> codec, AnnotatedClass type, Projection projection) {
         this.mapper = mapper;
         this.codec = codec;
-        this.title = title;
-        this.stream = stream;
+        this.projection = projection;
+        this.stream = projection.hook().stream();
         JsonTypeName name = type.getAnnotation(JsonTypeName.class);
         this.ownName = name == null || name.value().isEmpty() ? type.getRawType().getSimpleName() : name.value();
         this.isDeclared = name != null;
         this.isOneOfTheTypes = isDeclared;
     }
 
-    /** Returns a function that gives null for a value that is to be passed. The title names the listener. */
+    /** Returns a function that gives null for a value that is to be passed. */
     public static Function<byte[], @Nullable Object> of(ObjectMapper mapper, Codec<?> codec, Class<?> event,
-            String title, LogStream<byte[]> stream) {
+            Projection projection) {
         JavaType type = mapper.constructType(event);
         if (type.isContainerType() || type.isAbstract() || event.getName().matches("(java|tools\\.jackson)\\..*")) {
             return codec::decode;
@@ -69,7 +70,7 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
         if (knowsOfNames(config.classIntrospectorInstance().introspectForDeserialization(type, annotated))) {
             return codec::decode;
         }
-        return new LoneTypeDecoder(mapper, codec, annotated, title, stream);
+        return new LoneTypeDecoder(mapper, codec, annotated, projection);
     }
 
     private static boolean knowsOfNames(BeanDescription bean) {
@@ -85,8 +86,9 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
         String name = nameIn(json);
         if (ownName.equals(name)) {
             if (hasTakenOthers && !isOneOfTheTypes) {
-                warnings.tell(title + " has read values of other types as " + ownName + ", and now meets that type"
-                        + " itself. It passes the others from here on. Check what it has done, and reset it");
+                projection.warnings().set("misread", "has read values of other types as " + ownName + " before it met"
+                        + " that type itself, and passes them from then on. Check what it has done");
+                projection.warnings().set(VIEW, null);
             }
             isOneOfTheTypes = true;
         } else if (name != null && !takes(name)) {
@@ -97,13 +99,19 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
 
     private boolean takes(String otherName) {
         isOneOfTheTypes = isOneOfTheTypes || !hasTakenOthers && streamHasOwnName();
-        hasTakenOthers |= !isOneOfTheTypes;
-        if (!isDeclared) {
-            warnings.tell(otherName, () -> title + (isOneOfTheTypes ? " passes" : " reads as " + ownName)
-                    + " the values of the type " + CodecWarnings.shown(otherName) + ". Give the class " + ownName
-                    + " @JsonTypeName to take only its own type, or @JsonIgnoreProperties(\"type\") to take all");
+        if (!isOneOfTheTypes && !hasTakenOthers) {
+            hasTakenOthers = true;
+            projection.warnings().set(VIEW, "reads as " + ownName + withRemedy(otherName));
+        } else if (isOneOfTheTypes && !isDeclared) {
+            warnings.tell(otherName,
+                    () -> "the listener '" + projection.consumer() + "' passes" + withRemedy(otherName));
         }
         return !isOneOfTheTypes;
+    }
+
+    private String withRemedy(String otherName) {
+        return " the values of the type " + CodecWarnings.shown(otherName) + ". Give the class " + ownName
+                + " @JsonTypeName to take only its own type, or @JsonIgnoreProperties(\"type\") to take all";
     }
 
     private boolean streamHasOwnName() {

@@ -2,8 +2,8 @@ package io.synod.spring.listener;
 
 import io.synod.Codec;
 import io.synod.Log;
-import io.synod.LogStream;
 import io.synod.spring.JacksonCodec;
+import io.synod.spring.container.Projection;
 import io.synod.spring.json.LoneTypeDecoder;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -33,10 +33,9 @@ final class ListenerCodecs {
      * @param name that of a bean, or empty
      */
     static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, String name,
-            List<ListenerMethod> methods, String consumer, LogStream<byte[]> stream) {
+            List<ListenerMethod> methods, Projection projection) {
         Codec<?> codec = choose(beans, name, methods);
-        return HAS_JACKSON ? Json.decoder(beans, codec, methods, "the listener '" + consumer + "'", stream)
-                : ofEveryValue(codec);
+        return HAS_JACKSON ? Json.decoder(beans, codec, methods, projection) : ofEveryValue(codec);
     }
 
     private static Function<byte[], @Nullable Object> ofEveryValue(Codec<?> codec) {
@@ -117,10 +116,10 @@ final class ListenerCodecs {
     private static final class Json {
 
         static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, Codec<?> codec,
-                List<ListenerMethod> methods, String title, LogStream<byte[]> stream) {
+                List<ListenerMethod> methods, Projection projection) {
             if (codec instanceof JacksonCodec<?> && methods.size() == 1) {
                 return LoneTypeDecoder.of(beans.getBeanProvider(JsonMapper.class).getIfUnique(JsonMapper::shared),
-                        codec, methods.getFirst().eventClass, title, stream);
+                        codec, methods.getFirst().eventClass, projection);
             }
             return ofEveryValue(codec);
         }

@@ -59,7 +59,7 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         PositionStore store = store(projection(List.of(streams), hook(stream), lease));
         requireFittingAttributes(store);
         Dispatcher dispatcher = new Dispatcher(methods,
-                ListenerCodecs.decoder(beans, text("codec", SynodListener::codec, ""), methods, consumer, stream),
+                ListenerCodecs.decoder(beans, text("codec", SynodListener::codec, ""), methods, store.projection()),
                 store::onUnknownEvent);
         HandlerObservations observations = new HandlerObservations(
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));

@@ -76,11 +76,12 @@ class ForeignEventsTests extends Applications {
     }
 
     @Test
-    void aClassThatTurnsOutToBeNoViewSaysSo(CapturedOutput output) {
+    void aClassThatTurnsOutToBeNoViewSaysSoInHealth() {
         SynodListeners listeners = start(new Taking<Paid>() {});
         reach(listeners, append(CANCELLED));
         reach(listeners, append(PAID, CANCELLED));
         assertThat(got).containsExactly(new Paid(1), new Paid(2));
-        assertThat(output).contains("'c' has read values of other types as Paid");
+        assertThat(new ListenerHealthIndicator(listeners).health().toString())
+                .contains("'c' has read values of other types as Paid");
     }
 }
