@@ -223,9 +223,21 @@ public final class ConsumerClaim<T> implements AutoCloseable {
 
     /** Returns the parked values that an operator wants tried again, oldest first, as of the last renewal. */
     public List<Position> due() {
+        return positionsOf(keeper.ask(ClaimMachine::due));
+    }
+
+    /** Returns the values that {@link #parkedCount} counts, oldest first. */
+    public List<Position> parked() {
+        return positionsOf(keeper.ask(ClaimMachine::parked));
+    }
+
+    private List<Position> positionsOf(List<LogPosition> values) {
         ConsumerView claimed = granted;
-        return claimed == null ? List.of() : keeper.ask(ClaimMachine::due).stream()
-                .map(value -> Position.of(claimed.log(), value.instance(), value.index())).toList();
+        if (claimed == null || values.isEmpty()) {
+            return List.of();
+        }
+        String id = claimed.log().toString();
+        return values.stream().map(value -> new Position(id, value.instance(), value.index())).toList();
     }
 
     /** Returns how many values are parked. One that an operator has skipped counts until the next claim. */

@@ -266,6 +266,10 @@ public final class ClaimMachine {
         return parked.size();
     }
 
+    public List<LogPosition> parked() {
+        return List.copyOf(parked);
+    }
+
     public List<LogPosition> due() {
         return due;
     }

@@ -45,7 +45,7 @@ public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Con
                     + Objects.toString(claim.origin(), "the earliest value") + ", but the database has the values"
                     + " up to " + reached + ", and " + obstacle() + ". To go on without a rebuild, run"
                     + " 'synod consumers set " + consumer + " " + reached.instance() + ":" + reached.index()
-                    + "'; values that were parked in that range then stay unhandled");
+                    + "'");
         }
         return call;
     }

@@ -36,6 +36,7 @@ final class RowCursor implements Cursor {
     private final ConsumerClaim<byte[]> claim;
     private final ResetHook hook;
     private final TableWatch tables;
+    private final ParkedNotes parkedNotes;
     private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
     private State state = new State(null, 0, 0, null);
     private long followedNanos = System.nanoTime();
@@ -48,6 +49,7 @@ final class RowCursor implements Cursor {
         this.claim = claim;
         this.hook = projection.hook();
         this.tables = new TableWatch(projection, row, store.notes);
+        this.parkedNotes = new ParkedNotes(store.notes, claim, projection.warnings());
     }
 
     @Override
@@ -66,6 +68,7 @@ final class RowCursor implements Cursor {
                     + " at each start. " + projection.howToRebuild());
         }
         store.hasLoaded = true;
+        parkedNotes.load();
         tables.load();
         if (state.generation() != claim.generation()) {
             beginGeneration(doubts);
@@ -83,6 +86,9 @@ final class RowCursor implements Cursor {
         Position retried = state.retried();
         if (retried != null && claim.isPassed(retried)) {
             claim.unpark(retried);
+        }
+        if (!parkedNotes.areCurrent(state)) {
+            change(state, false, status -> {});
         }
         return state.next();
     }
@@ -103,6 +109,7 @@ final class RowCursor implements Cursor {
 
     private void beginGeneration(Map<Doubt, Position> doubts) throws InterruptedException {
         Runnable undo = reset();
+        parkedNotes.restore(state);
         Position origin = claim.origin();
         State to = new State(origin, claim.epoch(), claim.generation(),
                 Positions.isBefore(state.retried(), origin) ? state.retried() : null);
@@ -115,6 +122,7 @@ final class RowCursor implements Cursor {
         // Values that are erased by now never reach tables that begin empty.
         Position clean = projection.erasure() == null && (isNew || clearsAll) ? projection.end() : null;
         expect(row.change(state, to, List.of(), status -> {
+            parkedNotes.write(to);
             undo.run();
             status.flush();
             Doubt.removeAll(store.notes);
@@ -233,6 +241,7 @@ final class RowCursor implements Cursor {
      */
     private void change(State to, boolean isChecked, Consumer<TransactionStatus> work) {
         Consumer<TransactionStatus> all = status -> {
+            parkedNotes.write(to);
             work.accept(status);
             store.revisions.onMoved(to);
             if (isChecked) {

@@ -140,6 +140,49 @@ class ProjectionTests extends Applications {
         assertThat(second.status("c").parked()).isZero();
     }
 
+    /** Has another process refuse a reset, and takes the reset back. */
+    private SynodListeners afterARefusedReset(SynodListeners former) {
+        former.stop();
+        log.consumer("c").resetToEarliest();
+        SynodListeners listeners = start(manager, new Projection());
+        awaitProblem(listeners, "no @SynodReset");
+        listeners.reset("c", log.append("elsewhere").join());
+        reach(listeners, append(""));
+        return listeners;
+    }
+
+    @Test
+    @Tag("slow")
+    void takingBackARefusedResetParksAgainJustWhatTheTablesLack() {
+        properties.put("park", 1);
+        afterInsert = value -> assertThat(value).isNotIn("a", "b");
+        Position bad = append("a", "b", "c");
+        SynodListeners first = start(manager, new Projection());
+        reach(first, bad);
+        afterInsert = _ -> {};
+        operate("retry", bad);
+        until(() -> table().equals("ac"));
+        SynodListeners second = afterARefusedReset(first);
+        assertThat(second.status("c").parked()).isEqualTo(1);
+        operate("retry", bad.next());
+        until(() -> table().equals("abc"));
+    }
+
+    @Test
+    @Tag("slow")
+    void aValueThatAnOwnerWithoutNotesMayHaveRetriedIsNamedAndNotParkedAgain() {
+        properties.put("park", 1);
+        failAt("a", new IllegalStateException("bad"));
+        Position bad = append("a");
+        SynodListeners first = start(manager, new Projection());
+        reach(first, bad);
+        first.stop();
+        jdbc.update("UPDATE synod_consumers SET retried = ? WHERE consumer = 'c'", bad.toString());
+        SynodListeners second = afterARefusedReset(first);
+        assertThat(second.status("c").parked()).isZero();
+        assertThat(new ListenerHealthIndicator(second).health().toString()).contains("may lack the values [" + bad);
+    }
+
     @Test
     void aParkedValueThatIsErasedIsUnparkedByItsRetry() {
         properties.put("park", 1);
