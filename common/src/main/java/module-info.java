@@ -50,9 +50,9 @@ open module synod.common {
     exports io.synod.protocol.entry to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.membership to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.message to synod.client, synod.embedded, synod.node, synod.storage;
-    exports io.synod.protocol.read to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.protocol.seal to synod.client, synod.embedded, synod.node, synod.storage, synod.testing;
     exports io.synod.protocol.stream to synod.client, synod.embedded, synod.node, synod.storage;
+    exports io.synod.read to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.retention to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.role to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.runtime to synod.client, synod.embedded, synod.node, synod.storage;

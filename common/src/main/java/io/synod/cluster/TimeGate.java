@@ -1,6 +1,6 @@
 package io.synod.cluster;
 
-import io.synod.protocol.read.ReadStart;
+import io.synod.read.ReadStart;
 import org.jspecify.annotations.Nullable;
 
 /**

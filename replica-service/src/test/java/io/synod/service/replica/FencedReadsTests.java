@@ -3,7 +3,7 @@ package io.synod.service.replica;
 import static io.synod.service.replica.GuardedReplica.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.protocol.read.PageRequest;
+import io.synod.read.PageRequest;
 import io.synod.service.replica.GuardedReplica.Answer;
 import io.synod.service.replica.GuardedReplica.Frames;
 import java.io.InputStream;

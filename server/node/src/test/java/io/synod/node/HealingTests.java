@@ -20,7 +20,7 @@ import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.protocol.InstanceRanges;
-import io.synod.protocol.read.ListRequest;
+import io.synod.read.ListRequest;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.synod.internal.aggregate;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogPages;
-import io.synod.protocol.read.LogPage;
+import io.synod.read.LogPage;
 import java.util.Objects;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;

@@ -4,16 +4,16 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.LearnerComparison;
 import io.synod.internal.read.learner.LearnerException;
-import io.synod.internal.read.learner.LearnerException.Kind;
+import io.synod.internal.read.learner.LearnerFault.Kind;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
-import io.synod.protocol.read.ReadRequest;
-import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.read.ReadRequest;
+import io.synod.read.ReadStart;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -333,7 +333,7 @@ public final class LogFeed implements AutoCloseable {
             throw new Failure.Fenced(end.reason());
         }
         consumer.disconnected(end);
-        health.onEnded(end, learners.all(), from(), System.nanoTime());
+        health.onEnded(end.fault(), learners.all(), from(), System.nanoTime());
         if ((end.kind() == Kind.UNAVAILABLE || end.kind() == Kind.DAMAGED) && ++refusals == REFUSALS_UNTIL_WARNING) {
             logger.log(System.Logger.Level.WARNING,
                     "no learner gives the log from " + from() + " on, and the reader keeps trying: " + end.reason());

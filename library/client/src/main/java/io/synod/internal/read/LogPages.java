@@ -5,16 +5,17 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.learner.CalledLearner;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerFault;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
-import io.synod.protocol.read.LogEnd;
-import io.synod.protocol.read.LogPage;
-import io.synod.protocol.read.PageRequest;
-import io.synod.protocol.read.ReadRequest;
-import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.PageLosses;
+import io.synod.read.LogEnd;
+import io.synod.read.LogPage;
+import io.synod.read.PageRequest;
+import io.synod.read.ReadRequest;
+import io.synod.read.ReadStart;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -234,7 +235,7 @@ public final class LogPages {
         try {
             return learner.erasure(LearnerCalls.LATEST_ERASURE).instance() > 0;
         } catch (LearnerException e) {
-            if (e.kind() != LearnerException.Kind.UNSUPPORTED) {
+            if (e.kind() != LearnerFault.Kind.UNSUPPORTED) {
                 throw e;
             }
             // A learner of 0.3.0 has neither this call nor erasures.

@@ -1,7 +1,7 @@
 package io.synod.internal.read;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerFault;
 import io.synod.protocol.LogId;
 import io.synod.role.Deterministic;
 import io.synod.submission.concurrent.HostPolicy;
@@ -30,7 +30,7 @@ public final class ReaderHealth<L> {
     /** That time doubles so often, once for each round of all learners, because the network may only be slow. */
     private static final int STALL_DOUBLINGS_MAX = 2;
 
-    private static final LearnerException STALLED = LearnerException.broken("it brings nothing new");
+    private static final LearnerFault STALLED = new LearnerFault(LearnerFault.Kind.OTHER, "it brings nothing new");
 
     private final HostPolicy policy = new HostPolicy();
 
@@ -167,7 +167,7 @@ public final class ReaderHealth<L> {
      * @throws Failure.LogGone if no learner that answers within a minute has what follows
      * @throws Failure if the learner refuses to be read
      */
-    public void onEnded(LearnerException end, List<L> all, String from, long nowNanos) {
+    public void onEnded(LearnerFault end, List<L> all, String from, long nowNanos) {
         switch (end.kind()) {
             case LOST -> throw new Failure.LogGone(end.reason());
             case WRONG_REQUEST, NO_TOKEN, FORBIDDEN, UNSUPPORTED ->
@@ -184,7 +184,7 @@ public final class ReaderHealth<L> {
                 }
             }
             default -> {
-                if (end.kind() == LearnerException.Kind.PAUSED && stalledAt != null) {
+                if (end.kind() == LearnerFault.Kind.PAUSED && stalledAt != null) {
                     // A learner that is cut off closes before onRead would find it stalled.
                     stalls++;
                 }

@@ -1,7 +1,7 @@
 package io.synod.internal.read;
 
 import io.synod.protocol.LogId;
-import io.synod.protocol.read.LogEnd;
+import io.synod.read.LogEnd;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.synod.internal.remote;
 
 import io.synod.connection.LearnerHeartbeat;
-import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerFault;
 import io.synod.role.Deterministic;
 import io.synod.submission.concurrent.HostPolicy;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class ConnectionHealth<H> {
 
     private final List<H> hosts;
     private final boolean hasSupplier;
-    private final Map<H, LearnerException> failures = new LinkedHashMap<>();
+    private final Map<H, LearnerFault> failures = new LinkedHashMap<>();
     private final Map<String, Lack> lacks = new LinkedHashMap<>();
     private final HostPolicy policy = new HostPolicy();
 
@@ -86,7 +86,7 @@ final class ConnectionHealth<H> {
     }
 
     /** Goes on to the next host, and returns the pause before it is tried, in nanoseconds. */
-    long onFailed(LearnerException why, long nowNanos) {
+    long onFailed(LearnerFault why, long nowNanos) {
         if (refusedNanos == null && refusesToken(why)) {
             refusedNanos = nowNanos;
         }
@@ -113,7 +113,7 @@ final class ConnectionHealth<H> {
     /** Returns why no host is connected. */
     String obstacle() {
         return failures.isEmpty() ? host() + " has not answered yet"
-                : failures.values().stream().map(LearnerException::reason).distinct().collect(Collectors.joining("; "));
+                : failures.values().stream().map(LearnerFault::reason).distinct().collect(Collectors.joining("; "));
     }
 
     /** Returns whether the token is refused, and there is no hope for another. */
@@ -124,8 +124,9 @@ final class ConnectionHealth<H> {
     }
 
     /** A service answers 429 to a wrong token if it has had many. */
-    static boolean refusesToken(LearnerException why) {
-        return why.code() == 401 || why.code() == 403 || why.code() == 429 && why.reason().contains("wrong tokens");
+    static boolean refusesToken(LearnerFault why) {
+        return why.kind() == LearnerFault.Kind.NO_TOKEN || why.kind() == LearnerFault.Kind.FORBIDDEN
+                || why.kind() == LearnerFault.Kind.BUSY && why.reason().contains("wrong tokens");
     }
 
     /** Returns whether the connection should leave the learner that has sent a heartbeat. */

@@ -8,6 +8,7 @@ import io.synod.connection.LearnerHeartbeat;
 import io.synod.connection.Multiplexer;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerFault;
 import io.synod.internal.read.learner.WebSocketHandshake;
 import io.synod.protocol.LogId;
 import io.synod.runtime.thread.Threads;
@@ -92,7 +93,7 @@ public final class RemoteConnection implements AutoCloseable {
     private void run() {
         try {
             while (!closed) {
-                LearnerException why = attempt();
+                LearnerFault why = attempt().fault();
                 long pauseNanos = ask(choice -> choice.onFailed(why, System.nanoTime()));
                 lastToken = ConnectionHealth.refusesToken(why) ? null : lastToken;
                 tell();

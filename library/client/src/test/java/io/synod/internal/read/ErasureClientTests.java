@@ -10,7 +10,7 @@ import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
-import io.synod.protocol.read.LogPage;
+import io.synod.read.LogPage;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

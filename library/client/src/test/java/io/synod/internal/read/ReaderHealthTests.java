@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerFault;
 import io.synod.protocol.LogId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class ReaderHealthTests {
 
     private static final List<String> ALL = List.of("a", "b");
-    private static final LearnerException GONE = new LearnerException(4_410, "dropped");
-    private static final LearnerException BROKEN = LearnerException.broken("down");
+    private static final LearnerFault GONE = new LearnerException(4_410, "dropped").fault();
+    private static final LearnerFault BROKEN = LearnerException.broken("down").fault();
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
     private static final LogId FORMER = new LogId(1);
@@ -30,10 +31,11 @@ class ReaderHealthTests {
     @Test
     void aHoleAtEachLearnerIsWaitedOutButALostRangeEndsTheReadByName() {
         for (int minutes = 0; minutes < 4; minutes++) {
-            health.onEnded(new LearnerException(4_500, "instance 4 is damaged here"), ALL, "4:0", minutes * MINUTE);
+            health.onEnded(new LearnerException(4_500, "instance 4 is damaged here").fault(), ALL, "4:0",
+                    minutes * MINUTE);
         }
         String loss = "instances 4 to 6 are lost at every learner; the log continues at 7";
-        assertThatThrownBy(() -> health.onEnded(new LearnerException(4_500, loss), ALL, "4:0", 0))
+        assertThatThrownBy(() -> health.onEnded(new LearnerException(4_500, loss).fault(), ALL, "4:0", 0))
                 .isInstanceOf(Failure.LogGone.class).hasMessage(loss);
     }
 
@@ -138,7 +140,7 @@ class ReaderHealthTests {
         health.onEnded(GONE, ALL, "7:0", nanos);
         health.onValues();
         assertThat(health.onRead(isBehind, ALL, "7:0", nanos)).isFalse();
-        health.onEnded(new LearnerException(1_013, "it is cut off"), ALL, "7:0", nanos + SECOND);
+        health.onEnded(new LearnerException(1_013, "it is cut off").fault(), ALL, "7:0", nanos + SECOND);
     }
 
     @Test
@@ -162,7 +164,7 @@ class ReaderHealthTests {
     @Test
     void aRefusalOfLongAgoDoesNotEndTheReaderOfAQuietLog() {
         health.onStalled(ALL, "7:0", 0);
-        health.onEnded(new LearnerException(409, "another log"), ALL, "7:0", 0);
+        health.onEnded(new LearnerException(409, "another log").fault(), ALL, "7:0", 0);
         health.onValues();
 
         health.onEnded(BROKEN, ALL, "7:0", 60 * MINUTE);

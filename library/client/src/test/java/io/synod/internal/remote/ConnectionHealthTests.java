@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.connection.LearnerHeartbeat;
 import io.synod.internal.read.learner.LearnerException;
+import io.synod.internal.read.learner.LearnerFault;
 import io.synod.protocol.LogId;
 import io.synod.udp.address.PeerAddress;
 import java.util.List;
@@ -15,8 +16,8 @@ class ConnectionHealthTests {
     private static final long SECOND = 1_000_000_000;
     private static final PeerAddress ONE = PeerAddress.parse("one:1");
     private static final PeerAddress TWO = PeerAddress.parse("two:2");
-    private static final LearnerException DOWN = LearnerException.broken("down");
-    private static final LearnerException WRONG_TOKEN = new LearnerException(401, "wrong token");
+    private static final LearnerFault DOWN = LearnerException.broken("down").fault();
+    private static final LearnerFault WRONG_TOKEN = new LearnerException(401, "wrong token").fault();
 
     private static LearnerHeartbeat learner(int id, String trouble) {
         return new LearnerHeartbeat(new LogId(1), id, 3, trouble);

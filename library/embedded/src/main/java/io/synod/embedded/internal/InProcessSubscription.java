@@ -9,7 +9,7 @@ import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.SubscriptionEnd;
-import io.synod.protocol.read.ReadRequest;
+import io.synod.read.ReadRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;

@@ -23,8 +23,8 @@ import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamPages;
-import io.synod.protocol.read.PageRequest;
 import io.synod.protocol.stream.StreamListing;
+import io.synod.read.PageRequest;
 import java.util.List;
 import java.util.Objects;
 

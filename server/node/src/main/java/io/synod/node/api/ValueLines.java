@@ -17,7 +17,7 @@ import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValueMaker;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.schema.RecordJson;
-import io.synod.protocol.read.ReadStart;
+import io.synod.read.ReadStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;

@@ -18,10 +18,10 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
-import io.synod.protocol.read.ReadRequest;
-import io.synod.protocol.read.ReadStart;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.read.ReadRequest;
+import io.synod.read.ReadStart;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.synod.connection.Channel;
 import io.synod.connection.Multiplexer;
 import io.synod.learner.output.ReadIndex;
 import io.synod.protocol.LogId;
-import io.synod.protocol.read.PageRequest;
+import io.synod.read.PageRequest;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

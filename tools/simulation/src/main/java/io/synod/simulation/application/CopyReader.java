@@ -189,7 +189,8 @@ final class CopyReader {
         if (code != LOST || health.isLacking()) {
             process.note("is refused by learner " + health.policy().choose(learners) + ": " + refusal.detail());
         }
-        health.onEnded(new LearnerException(code, refusal.detail()), learners, next.toString(), process.nowNanos());
+        health.onEnded(new LearnerException(code, refusal.detail()).fault(), learners, next.toString(),
+                process.nowNanos());
         return machine.onRead(health.isLacking());
     }
 }

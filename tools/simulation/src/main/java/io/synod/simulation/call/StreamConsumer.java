@@ -213,7 +213,7 @@ public final class StreamConsumer implements Application {
                 case OTHER_LOG -> HttpURLConnection.HTTP_CONFLICT;
                 default -> LearnerException.BROKEN;
             };
-            failover.onEnded(new LearnerException(code, failed.detail()), learners, String.valueOf(read),
+            failover.onEnded(new LearnerException(code, failed.detail()).fault(), learners, String.valueOf(read),
                     host.nowNanos());
             moves.sleep(failover.policy().nextPauseNanos());
         }

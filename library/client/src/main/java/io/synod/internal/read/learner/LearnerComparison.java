@@ -1,6 +1,6 @@
 package io.synod.internal.read.learner;
 
-import io.synod.protocol.read.LogEnd;
+import io.synod.read.LogEnd;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

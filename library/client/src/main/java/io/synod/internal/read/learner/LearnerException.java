@@ -2,6 +2,7 @@ package io.synod.internal.read.learner;
 
 import io.synod.answer.Problem;
 import io.synod.answer.ProblemType;
+import io.synod.internal.read.learner.LearnerFault.Kind;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,19 +16,6 @@ public final class LearnerException extends IOException {
     public static final int BROKEN = 1_006;
 
     private static final long serialVersionUID = 1L;
-
-    /** What a status of HTTP or a close code means to a caller. */
-    public enum Kind {
-        /** No learner has a range of the log, so asking on is in vain. */
-        LOST,
-        /** This learner does not retain the position. */
-        GONE,
-        /** The learner's state forbids the call. For a read, its position is of another log. */
-        CONFLICT,
-        /** The learner's version lacks the call. */
-        UNSUPPORTED,
-        FENCED, DAMAGED, PAUSED, WRONG_REQUEST, NO_TOKEN, FORBIDDEN, BUSY, UNAVAILABLE, OTHER
-    }
 
     private final int code;
     private final @Nullable String problemType;
@@ -64,6 +52,10 @@ public final class LearnerException extends IOException {
             case 4_412 -> Kind.FENCED;
             default -> Kind.OTHER;
         };
+    }
+
+    public LearnerFault fault() {
+        return new LearnerFault(kind(), reason());
     }
 
     public boolean isLoss() {

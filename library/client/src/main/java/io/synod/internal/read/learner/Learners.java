@@ -8,9 +8,9 @@ import io.synod.internal.Failure;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
-import io.synod.protocol.read.ListRequest;
-import io.synod.protocol.read.LogEnd;
 import io.synod.protocol.stream.StreamListing;
+import io.synod.read.ListRequest;
+import io.synod.read.LogEnd;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.submission.concurrent.Workers;
@@ -186,7 +186,7 @@ public final class Learners {
      */
     public StreamListing listStreams(ListRequest request) throws InterruptedException {
         return ask(beginningWith(null), one -> one.listStreams(request),
-                (learner, why) -> new Failure(why.kind() != LearnerException.Kind.UNSUPPORTED ? why.reason()
+                (learner, why) -> new Failure(why.kind() != LearnerFault.Kind.UNSUPPORTED ? why.reason()
                         : learner + " runs a version that cannot list streams; upgrade the servers", why))
                 .answer();
     }

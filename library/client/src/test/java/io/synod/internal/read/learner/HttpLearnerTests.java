@@ -11,7 +11,7 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
-import io.synod.protocol.read.LogEnd;
+import io.synod.read.LogEnd;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;

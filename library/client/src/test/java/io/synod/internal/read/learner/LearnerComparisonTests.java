@@ -3,7 +3,7 @@ package io.synod.internal.read.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.LogId;
-import io.synod.protocol.read.LogEnd;
+import io.synod.read.LogEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -144,7 +144,7 @@ public final class StreamExcerpts implements Excerpts, AutoCloseable {
             Request request = new Request(erasures, through, new CompletableFuture<>());
             requested.set(request);
             thread.unpark();
-            if (!scheduler.awaitDone(request.isDone, Long.MAX_VALUE) || !request.isDone.join()) {
+            if (!scheduler.awaitDone(request.isDone, Long.MAX_VALUE) || !request.isDone.resultNow()) {
                 throw new IOException("the excerpts of streams in " + directory + " cannot be deleted");
             }
         }

@@ -11,7 +11,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReaderBudget;
-import io.synod.protocol.read.ReadRequest;
+import io.synod.read.ReadRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

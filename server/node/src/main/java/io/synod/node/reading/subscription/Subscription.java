@@ -4,7 +4,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
-import io.synod.protocol.read.ReadStart;
+import io.synod.read.ReadStart;
 import java.util.Map;
 
 /**

@@ -1,4 +1,4 @@
-package io.synod.protocol.read;
+package io.synod.read;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,5 @@
 /** What a reader asks of a learner, and the pages that it gets. Every door turns its requests into these records. */
 @NullMarked
-package io.synod.protocol.read;
+package io.synod.read;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.synod.protocol.read;
+package io.synod.read;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.StreamLimits;
