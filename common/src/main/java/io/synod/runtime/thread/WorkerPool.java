@@ -43,6 +43,7 @@ final class WorkerPool {
     }
 
     /** The thread serves all callers, so it takes nothing over from the caller that happens to start it. */
+    @SuppressWarnings("ThreadPriorityCheck") // this only undoes the priority that a new thread inherits
     static Thread newThread(String name, Runnable body) {
         return Thread.ofPlatform().daemon().name(name).priority(Thread.NORM_PRIORITY)
                 .inheritInheritableThreadLocals(false).unstarted(body);

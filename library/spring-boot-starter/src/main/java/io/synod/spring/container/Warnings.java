@@ -3,6 +3,8 @@ package io.synod.spring.container;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
 
@@ -13,6 +15,7 @@ public final class Warnings {
 
     private final String consumer;
     private final Map<String, String> byTopic = new ConcurrentSkipListMap<>();
+    private volatile Supplier<List<String>> ofCodec = List::of;
 
     public Warnings(String consumer) {
         this.consumer = consumer;
@@ -30,7 +33,12 @@ public final class Warnings {
         }
     }
 
+    /** Adds the warnings of the listener's codec, which logs them itself. */
+    public void include(Supplier<List<String>> warningsOfCodec) {
+        ofCodec = warningsOfCodec;
+    }
+
     public List<String> all() {
-        return List.copyOf(byTopic.values());
+        return Stream.concat(byTopic.values().stream(), ofCodec.get().stream()).toList();
     }
 }

@@ -181,7 +181,7 @@ final class RowCursor implements Cursor {
         boolean isFreshReset = origin != null && !hasLeftOrigin && claim.generation() > state.generation();
         if (!isFreshReset && !reached.log().equals(projection.end().log())) {
             throw new SynodException("the database is at " + reached + ", which is a position of another log. Check"
-                    + " the address of the cluster. " + howToRebuild());
+                    + " the address of the cluster, unless the cluster was restored from a backup. " + howToRebuild());
         }
         if (Positions.isBefore(origin, reached)) {
             return hook.required(claim, reached);

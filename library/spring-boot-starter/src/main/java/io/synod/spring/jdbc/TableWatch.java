@@ -164,8 +164,14 @@ final class TableWatch {
     boolean hasNews() {
         return known.entrySet().stream().anyMatch(one -> {
             Mark now = markOf(one.getKey());
+            warnIfMissing(one.getKey(), now);
             return now != null && (!now.equals(one.getValue()) || !hasRows(one.getKey()));
         });
+    }
+
+    private void warnIfMissing(String table, @Nullable Mark now) {
+        projection.warnings().set("missing " + table,
+                now != null ? null : "has written to the table " + table + ", which does not exist now");
     }
 
     /**
@@ -212,6 +218,7 @@ final class TableWatch {
     private void accept() {
         for (String table : List.copyOf(known.keySet())) {
             Mark now = markOf(table);
+            warnIfMissing(table, now);
             if (now != null && hasRows(table)) {
                 note(table, now);
             } else if (now != null) {
@@ -227,6 +234,14 @@ final class TableWatch {
             return;
         }
         accept();
+        for (String table : List.copyOf(known.keySet())) {
+            if (hasCleared && !existing.contains(table)) {
+                // A migration has dropped the table for good.
+                known.remove(table);
+                notes.in(FOLDER).remove(table);
+                projection.warnings().set("missing " + table, null);
+            }
+        }
         notes.remove(NEW);
         if (isNewConsumer) {
             notes.put(NEW, true);

@@ -1,6 +1,7 @@
 package io.synod.spring.json;
 
 import io.synod.Codec;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -25,6 +26,7 @@ public final class CheckedCodec<T> implements Codec<T> {
     private final Shapes lackingPrimitives = new Shapes();
     private final CodecWarnings warnings = new CodecWarnings();
     private volatile boolean isWriteOnly;
+    private volatile @Nullable String misreading;
     /** Ends the sampling of shapes, so that a refused value does not pass at its next attempt. */
     private volatile boolean hasRefused;
 
@@ -112,6 +114,16 @@ public final class CheckedCodec<T> implements Codec<T> {
         return value;
     }
 
+    private void onMisread(String how) {
+        String text = "a " + type.toCanonical() + " may be misread: " + how;
+        misreading = text;
+        warnings.tell(text);
+    }
+
+    Optional<String> misreading() {
+        return Optional.ofNullable(misreading);
+    }
+
     private void checkFields(byte[] json, T value) {
         FieldChanges changes = exact.compare(json, value);
         if (changes != null && !changes.dropped.isEmpty()) {
@@ -123,11 +135,10 @@ public final class CheckedCodec<T> implements Codec<T> {
                 hasRefused = true;
                 throw exact.refusal(changes.describe(), null);
             }
-            warnings.tell("a " + type.toCanonical() + " may be misread: " + changes.describe());
+            onMisread(changes.describe());
         }
         if (changes != null && !changes.truncated.isEmpty()) {
-            warnings.tell("a " + type.toCanonical() + " may be misread: the fields " + changes.truncated
-                    + " are stored with fractions, and are read as whole numbers");
+            onMisread("the fields " + changes.truncated + " are stored with fractions, and are read as whole numbers");
         }
         if (changes == null || changes.holdsForShape) {
             read.add(json);

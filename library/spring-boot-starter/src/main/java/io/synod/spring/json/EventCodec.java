@@ -1,6 +1,5 @@
 package io.synod.spring.json;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.synod.Codec;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class EventCodec<T> implements Codec<T> {
     private final ObjectMapper mapper;
     private final ObjectReader trees;
     private final Map<String, UnaryOperator<ObjectNode>> upcasters;
-    private final Map<Class<?>, Codec<T>> codecs = new HashMap<>();
+    private final Map<Class<?>, CheckedCodec<T>> codecs = new HashMap<>();
 
     public EventCodec(ObjectMapper given, Class<T> base, List<Class<?>> further,
             Map<String, UnaryOperator<ObjectNode>> upcasters) {
@@ -85,6 +84,11 @@ public final class EventCodec<T> implements Codec<T> {
             name = nameIn(json);
         }
         return Objects.requireNonNull(codecs.get(typeOf(name))).decode(json);
+    }
+
+    /** Says for each type how this codec may last have misread one of its events. */
+    public List<String> misreadings() {
+        return codecs.values().stream().flatMap(codec -> codec.misreading().stream()).sorted().toList();
     }
 
     private byte[] upcast(String name, byte[] json) {

@@ -4,6 +4,7 @@ import io.synod.Codec;
 import io.synod.Log;
 import io.synod.spring.JacksonCodec;
 import io.synod.spring.container.Projection;
+import io.synod.spring.json.EventCodec;
 import io.synod.spring.json.LoneTypeDecoder;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -16,7 +17,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Chooses the codec of a consumer's methods. */
@@ -117,6 +117,9 @@ final class ListenerCodecs {
 
         static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, Codec<?> codec,
                 List<ListenerMethod> methods, Projection projection) {
+            if (codec instanceof EventCodec<?> events) {
+                projection.warnings().include(events::misreadings);
+            }
             if (codec instanceof JacksonCodec<?> && methods.size() == 1) {
                 return LoneTypeDecoder.of(beans.getBeanProvider(JsonMapper.class).getIfUnique(JsonMapper::shared),
                         codec, methods.getFirst().eventClass, projection);

@@ -26,6 +26,10 @@ class ForeignEventsTests extends Applications {
 
     record View(int order) {}
 
+    sealed interface Order {}
+
+    record Placed(String who) implements Order {}
+
     interface WithField {
         record Paid(String type) {}
     }
@@ -66,6 +70,14 @@ class ForeignEventsTests extends Applications {
         run(new Taking<Ignoring.Paid>() {}, CANCELLED);
         assertThat(got).containsExactly(new Declared(2), new WithField.Paid("Cancelled"), new Ignoring.Paid(1));
         assertThat(output).doesNotContain("'Cancelled'");
+    }
+
+    @Test
+    void healthNamesAFieldThatAnotherReleaseHasRenamed() {
+        SynodListeners listeners = start(new Taking<Placed>() {});
+        reach(listeners, append("{\"type\":\"Placed\",\"buyer\":\"ann\"}"));
+
+        Shops.awaitHealth(listeners, "UP", "may be misread", "buyer");
     }
 
     @Test

@@ -47,6 +47,15 @@ class RowAndTablesTests extends Shops {
     }
 
     @Test
+    void anIdleListenerWarnsOfATableThatIsGone() {
+        SynodListeners listeners = start(manager, new Clearing());
+        reach(listeners, append("a"));
+        jdbc.execute("DROP TABLE shop.orders");
+
+        awaitHealth(listeners, "UP", "shop.orders, which does not exist now");
+    }
+
+    @Test
     void aMailerThatGetsADatabaseRepeatsNothing() {
         SynodListeners first = start(Mailer.class);
         reach(first, append("a"));
