@@ -1,7 +1,7 @@
 package io.synod.spring.listener;
 
 import io.synod.Log;
-import io.synod.internal.attach.AppendWatch;
+import io.synod.submission.AppendWatch;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.core.log.LogAccessor;

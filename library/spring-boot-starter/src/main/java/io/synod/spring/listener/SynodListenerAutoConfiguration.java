@@ -2,8 +2,8 @@ package io.synod.spring.listener;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.synod.internal.attach.AppendWatch;
 import io.synod.spring.SynodAutoConfiguration;
+import io.synod.submission.AppendWatch;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

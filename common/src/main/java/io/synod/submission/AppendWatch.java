@@ -1,4 +1,4 @@
-package io.synod.internal.attach;
+package io.synod.submission;
 
 /**
  * Lets the Spring Boot starter see appends on their callers' threads. A transaction belongs to a thread and not to a
