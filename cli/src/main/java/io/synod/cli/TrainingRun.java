@@ -46,7 +46,7 @@ final class TrainingRun {
         for (Class<?> member : List.of(SynodCommand.class, Synod.class, ServiceCalls.class)) {
             loadJarOf(member);
         }
-        new JsonMapper().readTree("{\"a\": [1, 2.5, 12345678901, true, null, \"b\"]}").at("/a/0").asString();
+        JsonMapper.shared().readTree("{\"a\": [1, 2.5, 12345678901, true, null, \"b\"]}").at("/a/0").asString();
         // Reading records loads the JDK's parsers of annotations and of generic types.
         for (Class<? extends Record> type : List.of(NodeDescriptor.class, AcceptorView.class, ProposerView.class,
                 ClientView.class, Members.class, ValuePage.class)) {

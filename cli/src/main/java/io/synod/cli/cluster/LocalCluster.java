@@ -15,10 +15,8 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops the processes of a cluster on this host. Not for several threads. */
@@ -109,15 +107,8 @@ public final class LocalCluster {
      * @throws CommandFailure if one cannot be ended
      */
     public static List<ServiceName> stop(DataDirectory data, List<ServiceName> services) {
-        Map<ServiceName, ProcessHandle> living = new LinkedHashMap<>();
-        for (ServiceName service : services) {
-            ServiceProcess process = data.living(service);
-            ProcessHandle handle = process == null ? null : process.handle();
-            if (handle != null) {
-                living.put(service, handle);
-            }
-        }
-        List<ServiceName> killed = Termination.end(living, service -> data.living(service) != null);
+        List<ServiceName> killed =
+                Termination.end(new ClusterProcesses(data).handles(services), service -> data.living(service) != null);
         for (ServiceName service : services) {
             deleteQuietly(data.pidFile(service));
         }

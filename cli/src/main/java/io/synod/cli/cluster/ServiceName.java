@@ -4,6 +4,7 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** Names one process of a cluster, such as {@code acceptor-0}. */
 public record ServiceName(NodeType type, int id) implements Comparable<ServiceName> {
@@ -18,6 +19,13 @@ public record ServiceName(NodeType type, int id) implements Comparable<ServiceNa
     /** Names the process of a member. */
     public static ServiceName of(NodeId node) {
         return new ServiceName(node.type(), node.id());
+    }
+
+    /** Reads a name as {@link #toString} writes it. */
+    public static ServiceName parse(String name) {
+        int dash = name.indexOf('-');
+        return new ServiceName(NodeType.valueOf(name.substring(0, dash).toUpperCase(Locale.ROOT)),
+                Integer.parseInt(name.substring(dash + 1)));
     }
 
     @Override

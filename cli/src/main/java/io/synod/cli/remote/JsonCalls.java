@@ -25,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** Calls one service over HTTP or within a connection, and reads its answers as JSON. */
 public final class JsonCalls {
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /** What came back; the body is a JSON null if it is no JSON. */
     public record Answer(int status, JsonNode body) {

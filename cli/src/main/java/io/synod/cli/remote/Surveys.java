@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Surveys {
 
     private static final int VIEW_BYTES_MAX = 64 << 20;
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     private Surveys() {}
 

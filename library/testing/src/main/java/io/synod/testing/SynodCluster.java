@@ -62,7 +62,7 @@ public final class SynodCluster implements AutoCloseable {
     /** The first value in the log. {@link Builder#start} submits this value to check that the cluster takes values. */
     public static final String FIRST_VALUE = "the cluster takes values";
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private static final Duration HTTP_MAX = Duration.ofSeconds(15);
     private static final long LOOK_NANOS = 50_000_000;

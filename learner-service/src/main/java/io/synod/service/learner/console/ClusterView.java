@@ -45,7 +45,7 @@ public final class ClusterView {
     private static final Duration ANSWER_MAX = Duration.ofMillis(800);
     private static final int ANSWER_BYTES_MAX = 256 << 10;
     private static final String TOKEN_FILE = "paxos.security.http-token-file";
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.shared();
 
     /**
      * The learner that looks, which is not asked over HTTP.

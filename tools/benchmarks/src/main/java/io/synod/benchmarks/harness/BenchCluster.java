@@ -1,13 +1,14 @@
 package io.synod.benchmarks.harness;
 
-import io.synod.protocol.NodeType;
+import io.synod.cli.cluster.ClusterProcesses;
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.ServiceName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public final class BenchCluster {
 
     private static final int STOP_SECONDS_MAX = 60;
-    private static final String PID = ".pid";
+    
 
     private final Testbed testbed;
     private final Path checkout;
@@ -124,16 +125,16 @@ public final class BenchCluster {
         return portOffset;
     }
 
-    /** Returns the process id of each service, by names such as {@code acceptor-0}. */
-    public SortedMap<String, Long> services() throws IOException {
+    /** Returns the process id of each running service, by names such as {@code acceptor-0}. */
+    public SortedMap<String, Long> services() {
         SortedMap<String, Long> services = new TreeMap<>();
-        try (Stream<Path> files = Files.list(data.resolve("run"))) {
-            for (Path file : files.filter(path -> path.toString().endsWith(PID)).toList()) {
-                services.put(file.getFileName().toString().replace(PID, ""),
-                        Long.valueOf(Files.readAllLines(file).getFirst().strip()));
-            }
-        }
+        ClusterProcesses processes = processes();
+        processes.data().living().forEach(service -> services.put(service.toString(), processes.pid(service)));
         return services;
+    }
+
+    public ClusterProcesses processes() {
+        return new ClusterProcesses(DataDirectory.of(data));
     }
 
     /** Returns the process id of a service such as {@code acceptor-0}. */
@@ -146,15 +147,14 @@ public final class BenchCluster {
     }
 
     /** Returns the name of the first service that delivers values. */
-    public String learner() throws IOException {
+    public String learner() {
         return services().containsKey("replica-0") ? "replica-0" : "learner-0";
     }
 
     /** Returns where a service such as {@code client-0} answers HTTP, as host:port. */
     public String http(String service) {
-        String[] typeAndId = service.split("-");
-        NodeType type = NodeType.valueOf(typeAndId[0].toUpperCase(Locale.ROOT));
-        return "127.0.0.1:" + (type.httpPort(Integer.parseInt(typeAndId[1])) + portOffset);
+        ServiceName name = ServiceName.parse(service);
+        return "127.0.0.1:" + (name.type().httpPort(name.id()) + portOffset);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.synod.benchmarks.harness.ClusterBenchmark;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Span;
 import io.synod.benchmarks.harness.Testbed;
+import io.synod.cli.cluster.ServiceName;
 import io.synod.cluster.property.Ranges;
 import java.io.IOException;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class RecoverBenchmark extends ClusterBenchmark {
         BenchCluster cluster = up(testbed);
         cluster.warm(Point.BUSY, load);
         for (String acceptor : List.of("acceptor-0", "acceptor-1")) {
-            ProcessHandle.of(cluster.pid(acceptor)).ifPresent(ProcessHandle::destroyForcibly);
+            cluster.processes().kill(List.of(ServiceName.parse(acceptor)));
             Testbed.delete(cluster.data().resolve("store").resolve(acceptor));
         }
         long begunNanos = System.nanoTime();

@@ -1,5 +1,8 @@
 package io.synod.system.support;
 
+import io.synod.cli.cluster.ClusterProcesses;
+import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.cluster.ServiceName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -21,7 +24,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,11 +57,13 @@ public final class ProcessCluster implements AutoCloseable {
     private static final Object STARTING = new Object();
 
     private final Synod synod;
+    private final ClusterProcesses processes;
     private final int portOffset;
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(HTTP_MAX).build();
 
     private ProcessCluster(Synod synod, int portOffset) {
         this.synod = synod;
+        this.processes = new ClusterProcesses(DataDirectory.of(synod.data()));
         this.portOffset = portOffset;
     }
 
@@ -164,37 +168,32 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Returns the names of all processes that were started and not stopped. */
     public List<String> services() {
-        try (Stream<Path> files = Files.list(synod.data().resolve("run"))) {
-            return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".pid"))
-                    .map(name -> name.substring(0, name.length() - ".pid".length())).sorted().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return processes.data().started().stream().map(ServiceName::toString).sorted().toList();
     }
 
     public long pid(String service) {
-        try {
-            return Long.parseLong(Files.readAllLines(synod.data().resolve("run").resolve(service + ".pid")).getFirst());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        return processes.pid(living(service));
+    }
+
+    /** A test that acts on a process that has ended would check less than it says. */
+    private ServiceName living(String service) {
+        ServiceName name = ServiceName.parse(service);
+        if (processes.pid(name) < 0) {
+            throw new AssertionError(service + " does not run");
         }
+        return name;
     }
 
     /** Starts the processes that an earlier test of a shared cluster has killed, if there are any. */
     public void startMissing() {
-        if (services().stream().map(this::pid).map(ProcessHandle::of)
-                .anyMatch(process -> process.map(CommandLines::of).orElse("").isEmpty())) {
+        if (!processes.data().living().equals(processes.data().started())) {
             synod.run("up").requireOk();
         }
     }
 
     /** Kills processes, as {@code kill -9} does, and waits until they are gone. */
     public void kill(String... services) {
-        List<ProcessHandle> processes =
-                Arrays.stream(services).map(this::pid).map(ProcessHandle::of).map(Optional::orElseThrow).toList();
-        processes.forEach(ProcessHandle::destroyForcibly);
-        Await.until(List.of(services) + " are gone", Duration.ofSeconds(10),
-                () -> processes.stream().allMatch(process -> CommandLines.of(process).isEmpty()));
+        processes.kill(Arrays.stream(services).map(this::living).toList());
     }
 
     /**
@@ -214,7 +213,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Sends a process a signal, such as {@code STOP}. */
     public void signal(String service, String signal) {
-        Commands.signal(pid(service), signal);
+        processes.signal(living(service), signal);
     }
 
     public Http.Answer get(String service, String path) {
@@ -316,7 +315,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     public String log(String service) {
         try {
-            return Files.readString(synod.data().resolve("log").resolve(service + ".log"));
+            return Files.readString(processes.data().logFile(ServiceName.parse(service)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

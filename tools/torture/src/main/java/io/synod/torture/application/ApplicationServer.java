@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ApplicationServer {
 
-    static final JsonMapper JSON = new JsonMapper();
+    static final JsonMapper JSON = JsonMapper.shared();
     private static final Map<String, Method> CALLS = Arrays.stream(Application.class.getMethods())
             .collect(Collectors.toUnmodifiableMap(Method::getName, Function.identity()));
 

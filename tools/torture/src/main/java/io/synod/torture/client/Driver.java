@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The process of one client's driver, which works on any number of calls at once. Thread-safe. */
 public final class Driver implements AutoCloseable {
 
-    static final JsonMapper JSON = new JsonMapper();
+    static final JsonMapper JSON = JsonMapper.shared();
 
     private final String name;
     private final Path errors;

@@ -2,6 +2,7 @@ package io.synod.torture.cluster;
 
 import io.synod.answer.Members;
 import io.synod.cli.cluster.ClusterPlan;
+import io.synod.cli.cluster.ClusterProcesses;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.Launch;
 import io.synod.cli.cluster.LocalCluster;
@@ -12,7 +13,6 @@ import io.synod.cli.remote.MembersCalls;
 import io.synod.cli.remote.NodeView;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.startup.StartUp;
 import io.synod.cli.status.ClusterState;
@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -50,14 +49,14 @@ public final class OwnCluster implements AutoCloseable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
     /** On a busy machine a process may rightly need longer to end than {@code synod stop} allows. */
     private static final Duration STOP_MAX = Duration.ofMinutes(2);
-    private static final int POLL_MILLIS = 10;
-    private static final long SIGNAL_SECONDS_MAX = 10;
+    
 
     private final DataDirectory data;
     private final Layout layout;
     private final PortBlock ports;
     private volatile ClusterPlan plan;
-    private final LocalCluster processes;
+    private final LocalCluster launcher;
+    private final ClusterProcesses processes;
     private final Progress progress;
     private final LocalServices http = new LocalServices(ClusterFile.usual().calls(null), ANSWER_MAX);
     /** Locked while a process is started. */
@@ -70,7 +69,8 @@ public final class OwnCluster implements AutoCloseable {
         this.layout = layout;
         this.ports = ports;
         this.plan = ports.plan();
-        this.processes = new LocalCluster(data, (service, token) -> {
+        this.processes = new ClusterProcesses(data);
+        this.launcher = new LocalCluster(data, (service, token) -> {
             List<String> command = new ArrayList<>(launch.command(service, token));
             // Another program may stand before the JVM, and the JVM's options begin with a single hyphen.
             int options = (int) command.stream().takeWhile(word -> !word.matches("-\\w.*")).count();
@@ -146,7 +146,7 @@ public final class OwnCluster implements AutoCloseable {
 
     /** Starts all processes, and waits until the cluster takes values. */
     public void startAll(long secondsMax) {
-        new StartUp(data, plan, processes, progress, secondsMax).startAll();
+        new StartUp(data, plan, launcher, progress, secondsMax).startAll();
     }
 
     /** Returns the directory of the cluster's files. */
@@ -193,8 +193,7 @@ public final class OwnCluster implements AutoCloseable {
 
     /** Returns the id of a process; -1 if it does not run. */
     public long pid(ServiceName service) {
-        ServiceProcess process = data.living(service);
-        return process == null ? -1 : process.pid();
+        return processes.pid(service);
     }
 
     /**
@@ -207,7 +206,7 @@ public final class OwnCluster implements AutoCloseable {
                 return;
             }
             try {
-                processes.start(service);
+                launcher.start(service);
             } catch (IOException e) {
                 throw new CommandFailure(ExitStatus.FAILED, "cannot start " + service + ": " + e.getMessage(), e);
             }
@@ -221,52 +220,17 @@ public final class OwnCluster implements AutoCloseable {
 
     /** Kills processes together, as {@code kill -9} does, and waits until they are gone. */
     public void kill(List<ServiceName> services) {
-        handles(services).forEach(ProcessHandle::destroyForcibly);
-        while (services.stream().anyMatch(service -> data.living(service) != null)) {
-            Pause.millis(POLL_MILLIS);
-        }
-    }
-
-    private List<ProcessHandle> handles(List<ServiceName> services) {
-        List<ProcessHandle> handles = new ArrayList<>();
-        for (ServiceName service : services) {
-            ServiceProcess process = data.living(service);
-            ProcessHandle handle = process == null ? null : process.handle();
-            if (handle != null) {
-                handles.add(handle);
-            }
-        }
-        return handles;
+        processes.kill(services);
     }
 
     /** Asks processes to end, kills those that take too long, and returns the killed processes. */
     public List<ServiceName> stop(List<ServiceName> services) {
-        handles(services).forEach(ProcessHandle::destroy);
-        long endNanos = System.nanoTime() + STOP_MAX.toNanos();
-        while (!handles(services).isEmpty() && System.nanoTime() - endNanos < 0) {
-            Pause.millis(POLL_MILLIS);
-        }
-        return LocalCluster.stop(data, services);
+        return processes.stop(services, STOP_MAX);
     }
 
     /** Sends a process a signal, such as {@code STOP}; nothing if it does not run. */
     public void signal(ServiceName service, String signal) {
-        long pid = pid(service);
-        if (pid < 0) {
-            return;
-        }
-        try {
-            Process kill = new ProcessBuilder("kill", "-" + signal, String.valueOf(pid)).start();
-            if (!kill.waitFor(SIGNAL_SECONDS_MAX, TimeUnit.SECONDS)
-                    || (kill.exitValue() != 0 && pid(service) == pid)) {
-                throw new CommandFailure(ExitStatus.FAILED, "cannot send " + signal + " to " + service);
-            }
-        } catch (IOException e) {
-            throw new CommandFailure(ExitStatus.FAILED, "cannot run kill: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
-        }
+        processes.signal(service, signal);
     }
 
     /** Adds a future member to the plan and starts its process, unless the plan already has it. */

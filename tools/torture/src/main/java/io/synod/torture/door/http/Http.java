@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Makes HTTP calls, and understands their answers as {@code docs/applications.md} describes them. */
 public final class Http {
 
-    public static final JsonMapper JSON = new JsonMapper();
+    public static final JsonMapper JSON = JsonMapper.shared();
     static final HttpClient CLIENT = ServiceCalls.plain().client();
     /** This wait is longer than a client's deadline, within which every value gets its outcome. */
     public static final Duration OUTCOME_MAX = Duration.ofSeconds(20);
