@@ -5,6 +5,7 @@ import io.synod.internal.read.LogPages;
 import io.synod.read.LogPage;
 import java.util.Objects;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,7 +16,9 @@ public final class ErasureWatch {
 
     private static final long WAIT_SECONDS_MAX = 1;
 
-    private final AtomicReference<@Nullable Phaser> asking = new AtomicReference<>();
+    /** The question that is not sent yet. Whoever has set it sends it. */
+    private final AtomicReference<@Nullable Phaser> next = new AtomicReference<>();
+    private final Semaphore asking = new Semaphore(1);
     private volatile @Nullable ErasureGap gap;
 
     /** Returns null before the first answer, and after a question that has failed. */
@@ -24,7 +27,7 @@ public final class ErasureWatch {
     }
 
     /**
-     * Asks on the calling thread, or waits for the question that is under way, which may be too old for the caller.
+     * Asks on the calling thread, or waits for a question that another caller sends after this call has begun.
      *
      * @param pages reads any stream that the caller may read
      * @return false if there is no answer, so that the caller must read its stream itself
@@ -32,7 +35,7 @@ public final class ErasureWatch {
      */
     public boolean ask(LogPages pages, KeptState<?> kept) throws InterruptedException {
         Phaser own = new Phaser(1);
-        Phaser other = asking.compareAndExchange(null, own);
+        Phaser other = next.compareAndExchange(null, own);
         if (other != null) {
             try {
                 other.awaitAdvanceInterruptibly(0, WAIT_SECONDS_MAX, TimeUnit.SECONDS);
@@ -41,6 +44,22 @@ public final class ErasureWatch {
                 return false;
             }
         }
+        try {
+            return awaitTurn() && probe(pages, kept);
+        } finally {
+            own.arrive();
+        }
+    }
+
+    private boolean awaitTurn() throws InterruptedException {
+        try {
+            return asking.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+        } finally {
+            next.set(null);
+        }
+    }
+
+    private boolean probe(LogPages pages, KeptState<?> kept) throws InterruptedException {
         long nanos = System.nanoTime();
         ErasureGap before = Objects.requireNonNullElse(gap, ErasureGap.emptyAt(kept));
         ErasureGap after = null;
@@ -53,8 +72,7 @@ public final class ErasureWatch {
             return false;
         } finally {
             gap = after;
-            asking.set(null);
-            own.arrive();
+            asking.release();
         }
     }
 }

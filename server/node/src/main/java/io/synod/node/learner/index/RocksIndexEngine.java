@@ -26,7 +26,9 @@ import org.rocksdb.WriteOptions;
 final class RocksIndexEngine implements IndexEngine {
 
     private static final long MEMTABLE_BYTES = 16L << 20;
-    private static final long CACHE_BYTES = 8L << 20;
+    private static final long CACHE_BYTES = 16L << 20;
+    /** Blocks of data are seldom read twice, and would otherwise push out the indexes that every seek needs. */
+    private static final double INDEXES_SHARE = 0.75;
 
     private record RocksCursor(RocksIterator iterator) implements Cursor {
 
@@ -75,7 +77,7 @@ final class RocksIndexEngine implements IndexEngine {
         }
     }
 
-    private final Cache cache = new LRUCache(CACHE_BYTES);
+    private final Cache cache = new LRUCache(CACHE_BYTES, 2, false, INDEXES_SHARE);
     private final Options options;
     private final WriteOptions writing = new WriteOptions().setDisableWAL(true);
     private final WriteBatch batch = new WriteBatch();
@@ -91,6 +93,7 @@ final class RocksIndexEngine implements IndexEngine {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setTableFormatConfig(
                         EngineVersion.portableTables().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
+                                .setCacheIndexAndFilterBlocksWithHighPriority(true)
                                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
         if (directory.endsWith(StreamExcerpts.DIRECTORY)) {
             // Values lie as they are in all files. A purge rewrites the whole first level, so that level is small.
