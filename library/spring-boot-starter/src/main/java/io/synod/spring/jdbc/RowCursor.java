@@ -200,7 +200,7 @@ final class RowCursor implements Cursor {
     @Override
     public boolean advance(Position next, Runnable handler) {
         change(at(next), row.hasLostCommit, status -> {
-            handler.run();
+            store.handlers.execute(handler);
             if (tables.isSampleDue() && !status.isRollbackOnly()) {
                 // JPA takes its locks only when it writes.
                 status.flush();
@@ -223,7 +223,7 @@ final class RowCursor implements Cursor {
     @Override
     public void erase(Position next, Position erasuresFrom, Runnable handler) {
         change(Positions.isBefore(state.next(), next) ? at(next) : state, false, status -> {
-            handler.run();
+            store.handlers.execute(handler);
             store.notes.put(Notes.ERASURES, erasuresFrom);
         });
     }
@@ -231,7 +231,7 @@ final class RowCursor implements Cursor {
     @Override
     public void retry(Position parked, Runnable handler) {
         if (!parked.equals(state.retried())) {
-            change(new State(state.next(), state.epoch(), state.generation(), parked), true, status -> handler.run());
+            change(new State(state.next(), state.epoch(), state.generation(), parked), true, status -> store.handlers.execute(handler));
         }
     }
 

@@ -8,6 +8,7 @@ import io.synod.spring.container.Projection;
 import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.jdbc.ConsumerRow.State;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ public final class RowStore implements PositionStore {
     final ConsumerRow row;
     final Notes notes;
     final Revisions revisions;
+    /** Runs each handler on the calling thread, within the transaction. */
+    final Executor handlers;
     /** The generation of the last row that the listener has seen since its start; 0 if it has seen none. */
     volatile long seenGeneration;
     /** Whether this process has compared its row with the setting that drops the tables. */
@@ -26,9 +29,10 @@ public final class RowStore implements PositionStore {
     private final Projection projection;
     private volatile @Nullable LogWatch watch;
 
-    public RowStore(Projection projection, DataSource dataSource, TransactionTemplate transactions) {
+    public RowStore(Projection projection, DataSource dataSource, TransactionTemplate transactions, Executor handlers) {
         String table = projection.table().isEmpty() ? ConsumerRow.TABLE_DEFAULT : projection.table();
         this.projection = projection;
+        this.handlers = handlers;
         this.row = new ConsumerRow(projection.consumer(), table, dataSource, transactions);
         this.notes = Notes.of(row.jdbc, table, projection.consumer());
         this.revisions = new Revisions(projection, row, notes);

@@ -2,6 +2,7 @@ package io.synod.spring.listener;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.sql.DataSource;
@@ -10,6 +11,7 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcAccessor;
 
 /**
@@ -38,12 +40,20 @@ final class ListenerDatabases {
         return usesOwn || others.isEmpty();
     }
 
+    /** Returns the beans' one database if the transaction lacks it. A routing one is chosen only during the call. */
+    @Nullable
+    DataSource onlyOther() {
+        List<DataSource> all = others.stream().map(name -> Objects.requireNonNull(sourceOf(name))).distinct().toList();
+        return usesOwn || all.size() != 1 || all.getFirst() instanceof DelegatingDataSource
+                || all.getFirst() instanceof AbstractRoutingDataSource ? null : all.getFirst();
+    }
+
     void warnIfInDoubt(String consumer, String manager, boolean isNamed) {
         boolean hasSeveral = !others.isEmpty()
                 || BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 1;
         if (!mayBeInTransaction() || hasSeveral && !isNamed) {
             logger.warn("the listener '" + consumer + "' writes exactly once only to the DataSource of '" + manager
-                    + "', and repeats a write to " + (others.isEmpty() ? "another one" : others) + " after a failure."
+                    + "', and may repeat a write to " + (others.isEmpty() ? "another one" : others) + "."
                     + " Name the manager of its tables in the attribute 'transactionManager', or "
                     + ListenerTransactions.OPT_OUT);
         }

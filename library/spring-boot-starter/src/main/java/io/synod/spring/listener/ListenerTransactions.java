@@ -3,6 +3,7 @@ package io.synod.spring.listener;
 import io.synod.spring.container.PositionStore;
 import io.synod.spring.container.Projection;
 import io.synod.spring.jdbc.RowStore;
+import io.synod.spring.jdbc.SecondDatabase;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,9 @@ final class ListenerTransactions {
         TransactionTemplate template = new TransactionTemplate(manager);
         template.setName(NAME);
         methods.forEach(method -> adopt(beans, method, template));
-        return new RowStore(projection, dataSource, template);
+        DataSource second = named.isEmpty() ? new ListenerDatabases(beans, dataSource, methods).onlyOther() : null;
+        return new RowStore(projection, dataSource, template,
+                second == null ? Runnable::run : new SecondDatabase(projection.consumer(), second));
     }
 
     /** Returns whether the transaction of a listener with a row may have its writes, and warns if that is in doubt. */

@@ -119,7 +119,7 @@ class TransactionTests extends Applications {
         }
 
         assertThat(table()).isEqualTo("ann bob");
-        assertThat(output).doesNotContain(WARNING, "repeats a write");
+        assertThat(output).doesNotContain(WARNING, "may repeat a write");
     }
 
     @Test
@@ -234,7 +234,7 @@ class TransactionTests extends Applications {
         reach(listeners, append("a"));
 
         assertThat(new ListenerHealthIndicator(listeners).health().toString()).contains("at-least-once");
-        assertThat(output).contains("repeats a write to [bean1]");
+        assertThat(output).contains("may repeat a write to [bean1]");
     }
 
     @Test
@@ -244,7 +244,7 @@ class TransactionTests extends Applications {
             var listeners = start(manager, jdbc, new JdbcTemplate(newDatabase()), Repository.class, Reports.class);
 
             assertThat(listeners.status("c").isTransactional()).isTrue();
-            assertThat(output.getAll().contains("repeats a write to [bean2]")).isEqualTo(named.isEmpty());
+            assertThat(output.getAll().contains("may repeat a write to [bean2]")).isEqualTo(named.isEmpty());
         }
     }
 }
