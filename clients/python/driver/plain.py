@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Callable
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 import wire
@@ -30,6 +30,11 @@ def append(log: synod.Log[Any], request: Request) -> list[dict[str, object]]:
     return [outcome(receipt) for receipt in receipts]
 
 
+@cache
+def counter(log: synod.Log[Any]) -> "synod.Aggregate[Any, Any]":
+    return log.aggregate(0, lambda count, _: count + 1)
+
+
 def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
     """Returns what makes a call, and what cancels it."""
 
@@ -55,6 +60,9 @@ def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
             return lambda: wire.erasure_json(log.await_erasure(synod.Position.parse(request["position"]))), None
         case "count":
             return lambda: str(log.stream(request["stream"]).update(wire.count)), None
+        case "command":
+            aggregate = counter(log)
+            return lambda: str(aggregate.update(request["stream"], lambda count: synod.Append(str(count)))), None
         case "follow":
             follower: synod.Follower[Any] = log.stream(*request["streams"]).follow(
                 wire.start_of(request), on_current=lambda: wire.tell(request, event={"current": str(follower.next)})

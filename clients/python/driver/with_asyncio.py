@@ -2,6 +2,7 @@
 
 import asyncio
 from functools import partial
+from functools import cache
 from typing import Any
 
 import wire
@@ -20,6 +21,11 @@ async def append(log: aio.Log[Any], one: Request) -> dict[str, object]:
     except Exception as error:
         return wire.error_json(error)
     return {"position": str(position)}
+
+
+@cache
+def counter(log: aio.Log[Any]) -> "aio.Aggregate[Any, Any]":
+    return log.aggregate(0, lambda count, _: count + 1)
 
 
 async def make(request: Request) -> object:
@@ -49,6 +55,8 @@ async def make(request: Request) -> object:
             return wire.erasure_json(await log.await_erasure(synod.Position.parse(request["position"])))
         case "count":
             return str(await log.stream(request["stream"]).update(wire.count))
+        case "command":
+            return str(await counter(log).update(request["stream"], lambda count: synod.Append(str(count))))
         case "follow":
             follower: aio.Follower[Any] = log.stream(*request["streams"]).follow(
                 wire.start_of(request), on_current=lambda: wire.tell(request, event={"current": str(follower.next)})

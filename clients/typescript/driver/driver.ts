@@ -16,7 +16,7 @@ type Request = { id: number; url: string; tokenFile?: string; timeoutMillis: num
   | { call: 'list'; prefix: string; after: string | null; limit: number }
   | { call: 'erase'; stream: string; upTo: string | null }
   | { call: 'erasure' | 'awaitErasure'; position: string }
-  | { call: 'count'; stream: string }
+  | { call: 'count' | 'command'; stream: string }
   | { call: 'forEach'; consumer: string; stream: string; leaseMillis?: number }
   | { call: 'process'; consumer: string; stream: string; to: string; leaseMillis?: number }
   | { call: 'resetConsumer'; consumer: string; to: string }
@@ -48,6 +48,9 @@ function entryJson(entry: Entry<unknown>): object {
   const { position, streams, headers } = entry;
   return { position, streams, headers, ...entry.erased ? { erased: true } : { value: entry.value } };
 }
+
+const newCounter = (log: Log<unknown>) => log.aggregate(0, (count) => count + 1);
+const counters = new Map<Log<unknown>, ReturnType<typeof newCounter>>();
 
 function logOf({ url, tokenFile, timeoutMillis, codec }: Request): Promise<Log<unknown>> {
   const name = `${url} ${tokenFile ?? ''} ${timeoutMillis} ${codec}`;
@@ -92,6 +95,11 @@ async function make(request: Request, signal: AbortSignal): Promise<unknown> {
       return log.awaitErasure(Position.parse(request.position));
     case 'count':
       return log.stream(request.stream).update(({ values }) => [String(values.length)]);
+    case 'command': {
+      const counter = counters.get(log) ?? newCounter(log);
+      counters.set(log, counter);
+      return counter.update(request.stream, (count) => [String(count)]);
+    }
     case 'follow': {
       const onCurrent = () => tell(request.id, { event: { current: follower.next } });
       const follower = log.stream(...request.streams).follow({ from, signal, onCurrent });

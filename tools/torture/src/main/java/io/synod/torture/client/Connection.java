@@ -217,6 +217,11 @@ public record Connection(Driver driver, String url, Duration timeout, Codec code
         return driver.start(request("count").put("stream", stream));
     }
 
+    /** Does what {@link #count} does, through an aggregate that keeps its states between calls. */
+    public Call command(String stream) {
+        return driver.start(request("command").put("stream", stream));
+    }
+
     /** Runs a consumer, each of whose entries is an event. */
     public Call forEach(String consumer, String stream) {
         return driver.start(request("forEach").put("consumer", consumer).put("stream", stream));

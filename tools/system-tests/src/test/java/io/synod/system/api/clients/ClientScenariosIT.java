@@ -196,6 +196,30 @@ class ClientScenariosIT {
     }
 
     @Test
+    void keptStatesNoticeOtherWritersAndErasures() {
+        int commands = 6;
+        for (int round = 1; round <= 2; round++) {
+            clients.each(driver -> {
+                for (Call call : Stream.generate(() -> connect(driver).command("kept")).limit(commands).toList()) {
+                    call.result();
+                }
+            });
+        }
+        clients.each(driver -> {
+            Connection log = connect(driver);
+            assertThat(values(log, "kept")).isEqualTo(numbers(2 * commands * clients.drivers().size()));
+
+            String own = "kept-" + driver;
+            log.command(own).result();
+            log.command(own).result();
+            replicas.connect(driver, replicas.guarded().token("operator")).erase(own, null);
+            log.command(own).result();
+
+            assertThat(values(log, own)).containsExactly("0");
+        });
+    }
+
+    @Test
     void competingLoopsOfReadDecideAndAppendLoseNoUpdate() {
         int loops = 6;
         clients.each(driver -> {
