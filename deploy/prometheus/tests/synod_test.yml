@@ -238,7 +238,7 @@ tests:
         alertname: SynodKeysForgotten
         exp_alerts:
           - exp_labels: {severity: "warning", instance: "learner-0"}
-            exp_annotations: {summary: "learner-0 forgets idempotency keys before their time: late retries are delivered again"}
+            exp_annotations: {summary: "learner-0 forgets idempotency keys before their time: late retries over UDP are delivered again"}
       - eval_time: 15m
         alertname: SynodKeysForgotten
         exp_alerts: []

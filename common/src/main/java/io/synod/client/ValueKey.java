@@ -19,7 +19,7 @@ public record ValueKey(Bytes key, Digest digest, ValueDigests value) {
 
     public static ValueKey of(Bytes key, Bytes value) {
         AtomicAppend append = AtomicAppend.read(value);
-        return new ValueKey(key, Digest.of(QuotedKey.bare(key)),
+        return new ValueKey(key, QuotedKey.digest(key),
                 append == null ? ValueDigests.of(value) : ValueDigests.of(append));
     }
 

@@ -1,13 +1,16 @@
 package io.synod.submission;
 
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.LearnerAnswer;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.util.List;
 
 /**
  * The calls that a client makes to one learner, about streams and about trimmed instances. {@code toString} names the
@@ -65,6 +68,11 @@ public interface StreamCalls {
      */
     default EnvelopePage envelopes(LogId log, long first) throws IOException {
         throw new IOException("it gives no envelopes");
+    }
+
+    /** Looks up the digests of idempotency keys on the learner's disk (rule U6). */
+    default KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
+        return KeyFindings.none(LogId.UNKNOWN, KeyFindings.State.NO_INDEX);
     }
 
     /** Says why a call has failed. The JDK's HTTP client gives no message for a connection that is refused. */

@@ -3,6 +3,7 @@ package io.synod.service.client;
 import io.synod.client.ClientSettings;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.client.ClientPart;
+import io.synod.node.client.OldKeys;
 import io.synod.node.http.Binding;
 import io.synod.node.status.NodeViews;
 import io.synod.service.client.socket.SubmitWebSocketConfiguration;
@@ -44,6 +45,11 @@ public class SubmissionConfiguration {
     }
 
     @Bean
+    OldKeys oldKeys(Source source) {
+        return source.client().oldKeys();
+    }
+
+    @Bean
     ClientMetrics clientMetrics(Submissions submissions, Source source) {
         return new ClientMetrics(submissions, source.views(), source.client().probe());
     }
@@ -55,15 +61,15 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    Submitters submitters(Submissions submissions, ClientSettings settings) {
-        return new Submitters(submissions, submissions::submit, settings.queueValuesMax(), settings.queueBytesMax());
+    Submitters submitters(Submissions submissions, OldKeys oldKeys, ClientSettings settings) {
+        return new Submitters(submissions, oldKeys, submissions::submit, settings.queueValuesMax(), settings.queueBytesMax());
     }
 
     @Bean
-    SubmitHandlers submitHandlers(Submissions submissions, ClientSettings settings, ByteBudget budget,
+    SubmitHandlers submitHandlers(Submissions submissions, OldKeys oldKeys, ClientSettings settings, ByteBudget budget,
             JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new SubmitHandlers(submissions::submitInBatch, submissions, settings.valueBytesMax(), budget, wait,
+        return new SubmitHandlers(submissions::submitInBatch, submissions, oldKeys, settings.valueBytesMax(), budget, wait,
                 mapper);
     }
 

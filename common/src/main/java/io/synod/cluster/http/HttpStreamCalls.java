@@ -1,15 +1,18 @@
 package io.synod.cluster.http;
 
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -22,6 +25,8 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     /** The URL path that {@link #envelopes} calls. */
     public static final String ENVELOPES_PATH = "/peer/envelopes";
 
+    /** The URL path that {@link #findKeys} calls. */
+    public static final String KEYS_PATH = "/peer/keys";
     /** The status with which a learner refuses to check a position beyond the end of the log. */
     public static final int BEYOND_THE_END = 416;
 
@@ -78,6 +83,25 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
         }
         try {
             return EnvelopePage.read(answer.body());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
+        Endpoint.Reply answer = learner.send("POST", KEYS_PATH, Map.of("Content-Type", "application/octet-stream"),
+                Endpoint.Body.of(KeyFindings.question(keys)), LEVEL_MAX);
+        // A learner of an earlier version may demand an operator's token for a POST that it does not know.
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
+                || answer.status() == HttpURLConnection.HTTP_FORBIDDEN && streamLevel() > 0) {
+            return StreamCalls.super.findKeys(keys);
+        }
+        if (answer.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(refusal(answer.status(), answer.body()));
+        }
+        try {
+            return KeyFindings.read(answer.body());
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

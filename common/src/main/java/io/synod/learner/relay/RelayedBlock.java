@@ -1,22 +1,27 @@
 package io.synod.learner.relay;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.Levels;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.entry.ValueBlocks;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyOriginal;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checked entries of one message of an application. Only the values before the first rejected value go to the
+ * The checked entries of one message of an application. Only the values before the first rejected value or old key go to the
  * leader. Any thread may read a block, and then hands it to the loop.
  */
 @Deterministic
@@ -43,6 +48,8 @@ public final class RelayedBlock {
 
     final List<Keyed> keyed = new ArrayList<>();
     final List<SessionReport.Rejected> rejected = new ArrayList<>();
+    /** The outcomes of the values whose keys were used long ago. They go to no leader (rule U6). */
+    final List<SessionReport.Event> repeats = new ArrayList<>();
     @Nullable
     SessionId session;
     Bytes entries = Bytes.EMPTY;
@@ -54,9 +61,11 @@ public final class RelayedBlock {
     boolean closes;
 
     private final int receivedBytes;
+    private final Map<Digest, KeyOriginal> originals;
     private int largestBytes = -1;
 
-    private RelayedBlock(int receivedBytes) {
+    private RelayedBlock(int receivedBytes, Map<Digest, KeyOriginal> originals) {
+        this.originals = originals;
         this.receivedBytes = receivedBytes;
     }
 
@@ -65,7 +74,13 @@ public final class RelayedBlock {
      * of that session, and fit into one submit.
      */
     public static @Nullable RelayedBlock read(Bytes received, int valueBytesMax, Gate gate) {
-        RelayedBlock block = new RelayedBlock(received.length());
+        return read(received, valueBytesMax, gate, Map.of());
+    }
+
+    /** Reads entries again, after the learner has found some of their {@link #keys} on its disk. */
+    public static @Nullable RelayedBlock read(Bytes received, int valueBytesMax, Gate gate,
+            Map<Digest, KeyOriginal> originals) {
+        RelayedBlock block = new RelayedBlock(received.length(), originals);
         EntryWriter passed = new EntryWriter(received.length());
         EntryReader reader = new EntryReader(received, Levels.OLDEST);
         for (LogEntry entry = reader.next(); entry != null; entry = reader.next()) {
@@ -116,8 +131,13 @@ public final class RelayedBlock {
         long number = values.firstNumber();
         for (Bytes value : ValueBlocks.valuesIn(values.body())) {
             check(number, value, key != null, valueBytesMax, gate);
-            if (rejected.isEmpty()) {
+            if (key != null && !originals.isEmpty() && rejected.isEmpty()) {
+                noteRepeat(number, gate.keyFor(key, value), value);
+            }
+            if (!isCut()) {
                 count++;
+                numberOfLargest = value.length() > largestBytes ? number : numberOfLargest;
+                largestBytes = Math.max(largestBytes, value.length());
                 if (key != null) {
                     keyed.add(new Keyed(number, gate.keyFor(key, value), value));
                     passed.keyedValue(values.session(), number, keyed.getLast().key, value);
@@ -133,6 +153,26 @@ public final class RelayedBlock {
             }
         }
         return true;
+    }
+
+    private void noteRepeat(long number, Bytes key, Bytes value) {
+        KeyOriginal original = originals.get(QuotedKey.digest(key));
+        if (original != null) {
+            repeats.add(original.isRepeatedBy(value)
+                    ? new SessionReport.Placed(number, 1, original.instance(), original.index())
+                    : new SessionReport.Refused(number, SessionReport.Cause.KEY_OF_ANOTHER_VALUE));
+        }
+    }
+
+    /** Returns whether a value is held back, so that the session cannot go on. */
+    boolean isCut() {
+        return !rejected.isEmpty() || !repeats.isEmpty();
+    }
+
+    /** Returns the digests of the idempotency keys that would go to the leader. */
+    public List<Digest> keys() {
+        return keyed.stream().map(Keyed::key).filter(key -> !key.equals(AtomicAppend.STAND_IN_KEY))
+                .map(QuotedKey::digest).toList();
     }
 
     private static void writeInBlocks(LogEntry.Values values, int bytesMax, EntryWriter passed) {
@@ -151,10 +191,7 @@ public final class RelayedBlock {
             rejected.add(new SessionReport.Rejected(number, SessionReport.Cause.DENIED, denied));
         } else if (value.length() > valueBytesMax) {
             rejected.add(new SessionReport.Rejected(number, SessionReport.Cause.TOO_LARGE, ""));
-        } else if (rejected.isEmpty() && value.length() > largestBytes) {
-            largestBytes = value.length();
-            numberOfLargest = number;
-        }
+        } 
     }
 
     /** Returns the size of the application's message, which counts against the learner's memory. */

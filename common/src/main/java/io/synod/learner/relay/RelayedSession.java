@@ -47,6 +47,8 @@ final class RelayedSession {
     private final ArrayDeque<Pending> pending = new ArrayDeque<>();
     private final ArrayDeque<RelayedBlock.Keyed> keyed = new ArrayDeque<>();
     private final List<SessionReport.Event> events = new ArrayList<>();
+    /** These outcomes wait for the session's end. Told sooner, they would leave a gap for the next learner. */
+    private final List<SessionReport.Event> repeats = new ArrayList<>();
     private State state = State.WAITING;
 
     /** The session in the log's state. The object keeps its last number when the session has ended. */
@@ -146,7 +148,8 @@ final class RelayedSession {
             freedBytes += block.receivedBytes();
         }
         events.addAll(block.rejected);
-        if (block.closes || !block.rejected.isEmpty()) {
+        block.repeats.stream().limit((long) SessionClaim.WINDOW - repeats.size()).forEach(repeats::add);
+        if (block.closes || block.isCut()) {
             close();
         }
     }
@@ -239,7 +242,7 @@ final class RelayedSession {
             return append.values().isEmpty() ? new SessionReport.Unknown(at, 1)
                     : new SessionReport.Refused(at, SessionReport.Cause.CONFLICT);
         }
-        RememberedKeys.Remembered known = table.keys().find(Digest.of(QuotedKey.bare(value.key())));
+        RememberedKeys.Remembered known = table.keys().find(QuotedKey.digest(value.key()));
         // A key that was forgotten, and perhaps used anew, says nothing about this value.
         if (known == null || known.instance > of.used) {
             return new SessionReport.Unknown(at, 1);
@@ -251,6 +254,7 @@ final class RelayedSession {
 
     void onEnded(SessionTable table) {
         settle(table);
+        events.addAll(repeats);
         end(new SessionReport.Ended(Objects.requireNonNull(session).next));
     }
 

@@ -79,7 +79,7 @@ public final class RememberedKeys {
      * it moves the record to the unquoted key and marks it as used in this instance.
      */
     Digest named(Bytes key, long instance) {
-        Digest bare = key.equals(AtomicAppend.STAND_IN_KEY) ? STAND_IN : Digest.of(QuotedKey.bare(key));
+        Digest bare = key.equals(AtomicAppend.STAND_IN_KEY) ? STAND_IN : QuotedKey.digest(key);
         if (QuotedKey.isMarked(key) && !keys.containsKey(bare)) {
             Remembered quoted = keys.remove(Digest.of(QuotedKey.quoted(key)));
             if (quoted != null) {

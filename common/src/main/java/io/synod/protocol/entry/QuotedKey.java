@@ -1,6 +1,7 @@
 package io.synod.protocol.entry;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 
 /**
  * Marks idempotency keys that were submitted in quotes. {@code "k"} and {@code k} count as the same key, so a log entry
@@ -33,6 +34,11 @@ public final class QuotedKey {
      */
     public static Bytes bare(Bytes key) {
         return isMarked(key) ? key.slice(1, key.length() - 1) : key;
+    }
+
+    /** Returns the digest by which an entry's key is looked up. */
+    public static Digest digest(Bytes key) {
+        return Digest.of(bare(key));
     }
 
     /** Returns a marked key as it was submitted, in quotes. */

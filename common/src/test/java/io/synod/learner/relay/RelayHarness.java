@@ -10,8 +10,10 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Submit;
+import io.synod.protocol.stream.KeyOriginal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Drives the relay of one learner by hand, and plays its host and the leader. */
@@ -54,9 +56,13 @@ final class RelayHarness {
     }
 
     void submit(long claim, Bytes entries) {
+        submit(claim, entries, Map.of());
+    }
+
+    void submit(long claim, Bytes entries, Map<Digest, KeyOriginal> originals) {
         relay.submit(claim,
                 Objects.requireNonNull(
-                        RelayedBlock.read(entries, ProtocolLimits.VALUE_BYTES_MAX, RelayedBlock.Gate.OPEN)));
+                        RelayedBlock.read(entries, ProtocolLimits.VALUE_BYTES_MAX, RelayedBlock.Gate.OPEN, originals)));
         learner.round();
     }
 

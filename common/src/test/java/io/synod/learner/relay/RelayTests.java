@@ -21,11 +21,13 @@ import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.message.LeaderHint;
 import io.synod.protocol.message.Submit;
 import io.synod.protocol.message.SubmitRefused;
+import io.synod.protocol.stream.KeyOriginal;
 import io.synod.role.MonotonicTime;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +86,20 @@ class RelayTests {
                 .containsExactly(new Unknown(1, SessionClaim.WINDOW), new Ended(Long.MAX_VALUE));
         assertThat(host.takeEvents(host.claim(new SessionClaim(RelayHarness.SECRET, LOG, session, 1, 1))))
                 .containsExactly(new Placed(1, 1, 2, 0), new Ended(Long.MAX_VALUE));
+    }
+
+    @Test
+    void valuesWithOldKeysGetTheirOutcomesOnlyWhenTheSessionHasEndedBeforeThem() {
+        var originals = Map.of(Digest.of(Bytes.ofUtf8("old")), new KeyOriginal(7, 3, Digest.of(Bytes.ofUtf8("paid"))));
+
+        host.submit(owner, Batches.batch().keyed(session, 1, "new", "a").keyed(session, 2, "old", "paid")
+                .values(session, 3, "b").bytes(), originals);
+        host.submit(owner, Batches.batch().keyed(session, 4, "old", "another").bytes(), originals);
+
+        assertThat(host.takeEvents(owner)).isEmpty();
+        host.decideSubmits();
+        assertThat(host.takeEvents(owner)).containsExactly(new Placed(1, 1, 2, 0), new Placed(2, 1, 7, 3),
+                new SessionReport.Refused(4, Cause.KEY_OF_ANOTHER_VALUE), new Ended(2));
     }
 
     @Test

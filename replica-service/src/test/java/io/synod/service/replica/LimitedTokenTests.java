@@ -61,6 +61,7 @@ class LimitedTokenTests {
             "readIntegrationGraph", "rebuildIntegrationGraph", "listMetrics", "readMetric", "listLoggers", "readLogger",
             "setLogger", "transferLog", "transferSnapshot", "listSnapshots", "listNewestCheckpoints",
             "transferCheckpoint", "readRetention", "readStored", "transferErasures", "transferOrigins", "transferState",
+            "findKeys",
             "readEnvelopes", "transferFailures", "readHolding", "transferRecords", "scrub", "repair", "repairFile",
             "renewLeases");
 

@@ -6,6 +6,7 @@ import io.synod.benchmarks.comparison.OptionsBenchmark;
 import io.synod.benchmarks.comparison.PeersBenchmark;
 import io.synod.benchmarks.cost.FloodCostBenchmark;
 import io.synod.benchmarks.cost.IdleBenchmark;
+import io.synod.benchmarks.cost.KeyCostBenchmark;
 import io.synod.benchmarks.cost.ProfileBenchmark;
 import io.synod.benchmarks.cost.ScrapeCostBenchmark;
 import io.synod.benchmarks.cost.SealCostBenchmark;
@@ -54,7 +55,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 EmbeddedBenchmark.class, SnapshotsBenchmark.class,
                 StreamsBenchmark.class, ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
-                ScrapeCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
+                ScrapeCostBenchmark.class,
+        KeyCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, StoreReadsBenchmark.class, SealsBenchmark.class,
                 ScaleBenchmark.class, StallsBenchmark.class, IdleBenchmark.class
         })

@@ -116,6 +116,9 @@ final class PeerApi {
             call("GET", HttpStreamCalls.PATH, "readLevel", "The protocol level at which the log is read")
                     .revealsNoNames()
                     .handledBy(served -> request -> request.bytes(new byte[] {(byte) checks(served).level()})),
+            call("POST", HttpStreamCalls.KEYS_PATH, "findKeys", "Look up old idempotency keys")
+                    .takes(HttpRole.READER).unaudited().body(bytes(Call.BYTES))
+                    .handledBy(served -> request -> request.bytes(checks(served).findKeys(request.body()))),
             call("POST", HttpStreamCalls.PATH, "checkAppend", "Hold the conditions of an append against the log")
                     .limitedByHandler()
                     .takes(HttpRole.READER).unaudited().parameter(LOG).body(bytes(Call.BYTES))

@@ -39,11 +39,13 @@ public final class ClientPart implements RolePart {
     private final ClientProbe probe;
     private final ClientStatusLogger statusLogger = new ClientStatusLogger();
     private final Submissions submissions;
+    private final OldKeys oldKeys;
 
     /** @param learners gives the learners that are asked about streams */
     public ClientPart(NodeDescription description, Node node, EventLoop loop, Client role,
             Supplier<List<StreamCalls>> learners) {
         this.settings = settings(description);
+        this.oldKeys = new OldKeys(learners);
         this.probe = new ClientProbe(role, description.quorums());
         this.submissions =
                 new Submissions(role, loop, settings.deadlineNanos(), () -> node.memberships().logId(), learners);
@@ -93,6 +95,10 @@ public final class ClientPart implements RolePart {
 
     public ClientSettings settings() {
         return settings;
+    }
+
+    public OldKeys oldKeys() {
+        return oldKeys;
     }
 
     public Submissions submissions() {

@@ -4,13 +4,16 @@ import io.synod.answer.ProblemType;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.StreamChecks;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.AppendOutcome;
 import java.io.IOException;
+import java.util.List;
 
 /** Asks a learner in this process about streams. */
 public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.InThisProcess {
@@ -44,6 +47,15 @@ public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.I
     public EnvelopePage envelopes(LogId log, long first) throws IOException {
         try {
             return checks.envelopes(log.toString(), first);
+        } catch (ProblemException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
+        try {
+            return checks.findKeys(keys);
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }

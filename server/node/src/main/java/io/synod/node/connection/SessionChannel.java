@@ -14,12 +14,15 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.SubscriptionEnd;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
+import io.synod.protocol.stream.KeyOriginal;
 import io.synod.submission.concurrent.ByteBudget;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -112,18 +115,35 @@ final class SessionChannel implements RelayedBlock.Gate {
             return false;
         }
         takenBytes.addAndGet(bytes);
-        RelayedBlock block =
-                RelayedBlock.read(Bytes.wrap(message.array(), message.arrayOffset(), bytes), valueBytesMax, this);
-        if (block == null) {
-            throw new ProtocolException("a message has other entries than the values of one session");
-        }
-        if (mayWait) {
+        RelayedBlock block = check(Bytes.wrap(message.array(), message.arrayOffset(), bytes), mayWait);
+        if (block != null && mayWait) {
             learner.relays().submit(claim, block);
-        } else if (!learner.relays().offer(claim, block)) {
+        } else if (block == null || !learner.relays().offer(claim, block)) {
             free(bytes);
             return false;
         }
         return true;
+    }
+
+    /** Returns null if the block's keys cannot be looked up without waiting, and the call may not wait. */
+    private @Nullable RelayedBlock check(Bytes entries, boolean mayWait) throws IOException, InterruptedException {
+        RelayedBlock block = RelayedBlock.read(entries, valueBytesMax, this);
+        if (block == null) {
+            throw new ProtocolException("a message has other entries than the values of one session");
+        }
+        List<Digest> keys = learner.keys().isNeeded() ? block.keys() : List.of();
+        Map<Digest, KeyOriginal> originals = keys.isEmpty() ? Map.of() : learner.keys().findIfCurrent(keys);
+        // The application goes to another learner if this takes long.
+        while (originals == null && mayWait) {
+            if (!channel.isOpen()) {
+                throw new IOException("the channel has ended while the index of idempotency keys was behind");
+            }
+            originals = learner.keys().awaitAndFind(keys);
+        }
+        if (originals == null) {
+            return null;
+        }
+        return originals.isEmpty() ? block : RelayedBlock.read(entries, valueBytesMax, this, originals);
     }
 
     private void release() {

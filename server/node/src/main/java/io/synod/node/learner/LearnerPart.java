@@ -6,6 +6,8 @@ import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.Learner;
+import io.synod.learner.output.Delivered;
+import io.synod.learner.session.SessionTable;
 import io.synod.learner.setup.LearnerSettings;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
@@ -17,6 +19,7 @@ import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.call.ErasureCalls;
 import io.synod.node.learner.call.FailureMessages;
+import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogStates;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.OwnAppends;
@@ -28,6 +31,7 @@ import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.ExcerptRoom;
+import io.synod.node.learner.index.KeyIndex;
 import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -103,6 +107,7 @@ public final class LearnerPart implements RolePart {
     private final Relays relays;
     private final StreamIndex index;
     private final StreamExcerpts excerpts;
+    private final KeyLookup keys;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
     private final QuietRenewals quietRenewals;
@@ -164,6 +169,7 @@ public final class LearnerPart implements RolePart {
                 log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
         log.erasures().recover(role.logState().lastErasure());
         this.excerpts = openExcerpts(configuration, platform);
+        this.keys = openKeys(configuration, platform);
         this.repairs = openRepairs(host, peers);
         // The objects are asked last, because checkpoints may come while the origins are stored.
         store.attach(new LearnerStoreReports(role, loop, checkpoints,
@@ -254,6 +260,14 @@ public final class LearnerPart implements RolePart {
                 new ExcerptRoom(store()::freeBytes, configuration.freeBytesMin(), scheduler()), scheduler());
         log.excerptBy(configuration.isDurable() ? opened : Excerpts.NONE);
         return opened;
+    }
+
+    private KeyLookup openKeys(LearnerServiceSettings configuration, LearnerPlatform platform) {
+        KeyIndex onDisk = !configuration.isDurable() || configuration.keysKeptFor().isZero() ? null
+                : new KeyIndex(log, index, configuration.directory(), platform.indexEngine(),
+                        configuration.keysKeptFor(), scheduler());
+        return new KeyLookup(log, onDisk, readIndexes, store().stored() > 0 && configuration.continuation() == null,
+                scheduler());
     }
 
     private long givenUpThrough() {
@@ -414,6 +428,10 @@ public final class LearnerPart implements RolePart {
         return excerpts;
     }
 
+    public KeyLookup keys() {
+        return keys;
+    }
+
     public ReadIndexes readIndexes() {
         return readIndexes;
     }
@@ -491,7 +509,13 @@ public final class LearnerPart implements RolePart {
 
     @Override
     public OutputSink outputs() {
-        return outputs;
+        return output -> {
+            // No lookup comes before a read index or a report, even if the log is idle after a start.
+            SessionTable table = role().logState().sessions();
+            keys.onState(output instanceof Delivered one ? one.instance() : log.last(), table.keys().size(),
+                    table.limits());
+            outputs.accept(output);
+        };
     }
 
     @Override
@@ -530,6 +554,7 @@ public final class LearnerPart implements RolePart {
         checkpointCalls.close();
         objects.close();
         origins.close();
+        keys.close();
         excerpts.close();
         index.close();
         diskWatch.close();

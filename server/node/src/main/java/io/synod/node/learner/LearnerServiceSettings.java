@@ -5,6 +5,7 @@ import static io.synod.cluster.property.PaxosProperties.CAN_TRIM;
 import static io.synod.cluster.property.PaxosProperties.CATCH_UP;
 import static io.synod.cluster.property.PaxosProperties.CHECKPOINTS_KEPT;
 import static io.synod.cluster.property.PaxosProperties.EXCLUDE_AFTER;
+import static io.synod.cluster.property.PaxosProperties.KEYS_KEPT_FOR;
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.property.PaxosProperties.LEARNER_STORAGE;
 import static io.synod.cluster.property.PaxosProperties.LOCAL_BYTES_MAX;
@@ -43,11 +44,12 @@ import org.jspecify.annotations.Nullable;
  * @param excludeAfter for how long another learner must have been silent before a trim may exclude it
  * @param reliesOnOtherDisks whether the acceptors have disks, while this learner has none (rule E7)
  * @param skipThrough supplies the instance up to which an operator has given the log up (rule K6); 0 for none
+ * @param keysKeptFor for how long the index of idempotency keys keeps a key; zero for no index
  */
 public record LearnerServiceSettings(String cluster, long clusterId, int id, Quorums quorums, boolean isDurable,
         Path directory, LearnerRetention.Settings retention, @Nullable Continuation continuation, Memory memory,
         int checkpointsKept, long freeBytesMin, long tailBytesMax, Duration excludeAfter,
-        boolean reliesOnOtherDisks, LongSupplier skipThrough) {
+        boolean reliesOnOtherDisks, LongSupplier skipThrough, Duration keysKeptFor) {
 
     /** A learner waits this many heartbeats for each learner with a lower id before it asks for a trim by itself. */
     private static final long OTHERS_FIRST_BEACONS = 3;
@@ -72,7 +74,8 @@ public record LearnerServiceSettings(String cluster, long clusterId, int id, Quo
                 new Memory(properties.get(MEMORY_INSTANCES), sizes.of(properties, MEMORY_BYTES)),
                 properties.get(CHECKPOINTS_KEPT), properties.get(LEARNER_FREE_BYTES_MIN),
                 description.buffers().of(ObjectTails.BYTES_MAX), excludeAfter,
-                !isDurable && properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE, () -> skipThrough);
+                !isDurable && properties.get(ACCEPTOR_STORAGE) == StorageKind.DURABLE, () -> skipThrough,
+                properties.get(KEYS_KEPT_FOR));
     }
 
     static LearnerSettings roleSettings(NodeDescription description) {

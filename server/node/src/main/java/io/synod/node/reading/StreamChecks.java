@@ -8,6 +8,7 @@ import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.ConsumerCalls;
 import io.synod.node.learner.call.Consumers;
+import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -17,12 +18,14 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
@@ -55,6 +58,7 @@ public final class StreamChecks {
 
     private final DeliveredLog log;
     private final StreamIndex index;
+    private final KeyLookup keys;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
     private final ReadIndexes readIndexes;
@@ -64,6 +68,7 @@ public final class StreamChecks {
         this.scheduler = learner.scheduler();
         this.log = learner.log();
         this.index = learner.index();
+        this.keys = learner.keys();
         this.consumers = learner.consumers();
         this.consumerCalls = learner.consumerCalls();
         this.readIndexes = learner.readIndexes();
@@ -110,6 +115,20 @@ public final class StreamChecks {
         }
         rights.requireConditions(append);
         return check(new ReadParameters(query, "log").text("log"), append).toBytes();
+    }
+
+    /** As {@link KeyLookup#find}. */
+    public KeyFindings findKeys(List<Digest> digests) throws InterruptedException {
+        return keys.find(digests);
+    }
+
+    /** As {@link KeyLookup#find}, for a question by HTTP. */
+    public byte[] findKeys(InputStream body) throws IOException, InterruptedException {
+        try {
+            return keys.find(KeyFindings.keysIn(body.readNBytes(KeyFindings.QUESTION_BYTES_MAX + 1))).toBytes();
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+        }
     }
 
     /**

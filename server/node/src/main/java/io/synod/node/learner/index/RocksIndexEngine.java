@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.Filter;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -22,13 +25,15 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** Keeps the records of a stream index or of excerpts in RocksDB, without a log of writes. */
+/** Keeps the records of an index or of excerpts in RocksDB, without a log of writes. */
 final class RocksIndexEngine implements IndexEngine {
 
     private static final long MEMTABLE_BYTES = 16L << 20;
     private static final long CACHE_BYTES = 16L << 20;
     /** Blocks of data are seldom read twice, and would otherwise push out the indexes that every seek needs. */
     private static final double INDEXES_SHARE = 0.75;
+
+    private static final double FILTER_SHARE = 0.05;
 
     private record RocksCursor(RocksIterator iterator) implements Cursor {
 
@@ -78,6 +83,7 @@ final class RocksIndexEngine implements IndexEngine {
     }
 
     private final Cache cache = new LRUCache(CACHE_BYTES, 2, false, INDEXES_SHARE);
+    private final Filter filter = new BloomFilter();
     private final Options options;
     private final WriteOptions writing = new WriteOptions().setDisableWAL(true);
     private final WriteBatch batch = new WriteBatch();
@@ -100,6 +106,12 @@ final class RocksIndexEngine implements IndexEngine {
             options.setCompressionType(CompressionType.NO_COMPRESSION).setLevelCompactionDynamicLevelBytes(true)
                     .setMaxBytesForLevelBase(8 * MEMTABLE_BYTES)
                     .setMaxOpenFiles(FileBudget.ofThisProcess().excerptFiles());
+        }
+        if (directory.endsWith(KeyIndex.DIRECTORY)) {
+            // Nearly every lookup is of a new key, which the filters answer.
+            options.setMemtablePrefixBloomSizeRatio(FILTER_SHARE).setMemtableWholeKeyFiltering(true)
+                    .setTableFormatConfig(((BlockBasedTableConfig) options.tableFormatConfig())
+                            .setFilterPolicy(filter).setPartitionFilters(true));
         }
         try {
             db = RocksDB.open(options, directory.toString());
@@ -201,6 +213,7 @@ final class RocksIndexEngine implements IndexEngine {
         batch.close();
         writing.close();
         options.close();
+        filter.close();
         cache.close();
     }
 }

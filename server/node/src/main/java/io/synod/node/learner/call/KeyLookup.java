@@ -1,0 +1,160 @@
+package io.synod.node.learner.call;
+
+import io.synod.logging.Logger;
+import io.synod.node.learner.index.KeyIndex;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.problem.ProblemException;
+import io.synod.protocol.Digest;
+import io.synod.protocol.SessionLimits;
+import io.synod.protocol.stream.KeyFindings;
+import io.synod.protocol.stream.KeyOriginal;
+import io.synod.runtime.thread.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a learner's {@link KeyIndex} is needed, and when it is current enough to be believed (rule U6). The
+ * index begins when the log's table of keys is a quarter of the way to forgetting one, and is asked from halfway on.
+ * Thread-safe.
+ */
+public final class KeyLookup implements AutoCloseable {
+
+    private static final Logger logger = Logger.of(KeyLookup.class);
+    private static final long WAIT_MILLIS = 1_000;
+    private static final Duration POLL = Duration.ofMillis(1);
+    private static final Duration FAILED_PAUSE = Duration.ofMillis(50);
+    private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** No instance after this one was delivered anywhere before this time. */
+    private record Present(long instance, long nanos) {}
+
+    private final DeliveredLog log;
+    private final @Nullable KeyIndex index;
+    private final ReadIndexes readIndexes;
+    private final Scheduler scheduler;
+    private volatile SessionLimits limits = SessionLimits.DEFAULT;
+    private volatile boolean isNeeded;
+    private volatile boolean isFirstBuild;
+    private volatile boolean hasCaughtUp;
+    private volatile @Nullable Present present;
+    private volatile long warnedNanos;
+
+    /**
+     * @param index null if this learner keeps none
+     * @param mayBeUpgraded whether a version without the index may have written the store. Writers then do not wait
+     *     for the first index, or the upgrade of a large log would stop them
+     */
+    public KeyLookup(DeliveredLog log, @Nullable KeyIndex index, ReadIndexes readIndexes, boolean mayBeUpgraded,
+            Scheduler scheduler) {
+        this.log = log;
+        this.index = index;
+        this.readIndexes = readIndexes;
+        this.scheduler = scheduler;
+        this.isFirstBuild = mayBeUpgraded && index != null && !index.exists();
+        this.warnedNanos = scheduler.nanoTime() - WARNING_NANOS;
+    }
+
+    /** Takes the log's state after an instance. One thread at a time calls this method, which does not wait. */
+    public void onState(long instance, int keys, SessionLimits ofLog) {
+        if (index == null) {
+            return;
+        }
+        limits = ofLog;
+        double share = Math.max((double) keys / ofLog.keysMax(), (double) instance / ofLog.expiryInstances());
+        isNeeded = 2 * share > 1;
+        if (keys == 0) {
+            index.onKeyless(instance);
+        } else if (4 * share > 1) {
+            index.start();
+        }
+    }
+
+    /** Returns whether keys must be looked up before their values are submitted. */
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    /**
+     * Answers a client's question, within about two seconds.
+     *
+     * @throws ProblemException if this learner has not yet heard where the log ends
+     */
+    public KeyFindings find(List<Digest> keys) throws InterruptedException {
+        if (index == null) {
+            return KeyFindings.none(log.logId(), KeyFindings.State.NO_INDEX);
+        }
+        if (!isNeeded && !hasCaughtUp) {
+            var unused = readIndexes.await(WAIT_MILLIS);
+            hasCaughtUp = true;
+        }
+        if (!isNeeded) {
+            return KeyFindings.none(log.logId(), KeyFindings.State.NEEDLESS);
+        }
+        Map<Digest, KeyOriginal> found = findIfCurrent(keys);
+        found = found != null ? found : awaitAndFind(keys);
+        return found == null ? KeyFindings.none(log.logId(), KeyFindings.State.BEHIND)
+                : new KeyFindings(log.logId(), KeyFindings.State.SEARCHED, found);
+    }
+
+    /** Returns the originals of the old keys among some; null if the caller must {@link #awaitAndFind}. */
+    public @Nullable Map<Digest, KeyOriginal> findIfCurrent(List<Digest> keys) {
+        Present known = present;
+        return known == null || scheduler.nanoTime() - known.nanos > KeyFindings.FRESH_NANOS ? null
+                : search(keys, known.instance);
+    }
+
+    /** As {@link #findIfCurrent}, but waits up to two seconds for the index to reach the present. */
+    public @Nullable Map<Digest, KeyOriginal> awaitAndFind(List<Digest> keys) throws InterruptedException {
+        long begunNanos = scheduler.nanoTime();
+        try {
+            var unused = readIndexes.await(WAIT_MILLIS);
+        } catch (ProblemException e) {
+            scheduler.sleep(FAILED_PAUSE);
+            return null;
+        }
+        long last = log.last();
+        // The first index of an upgraded log is waited for only once, which is enough for a small log.
+        long waitMillis = isFirstBuild && present != null ? 0 : WAIT_MILLIS;
+        long endNanos = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        while (!Objects.requireNonNull(index).reaches(last) && scheduler.nanoTime() - endNanos < 0) {
+            scheduler.sleep(POLL);
+        }
+        present = new Present(last, begunNanos);
+        Map<Digest, KeyOriginal> found = search(keys, last);
+        if (found == null) {
+            warn("Values with idempotency keys wait, or go to another learner, since the index of keys has not reached"
+                    + " instance " + last + ", or the first value of a key cannot be read");
+            scheduler.sleep(FAILED_PAUSE);
+        }
+        return found;
+    }
+
+    private @Nullable Map<Digest, KeyOriginal> search(List<Digest> keys, long through) {
+        Map<Digest, KeyOriginal> found = Objects.requireNonNull(index).find(keys, through, limits);
+        if (found == null && isFirstBuild) {
+            warn("The index of idempotency keys is being made. Until then, a retry is recognized only among the last "
+                    + limits.keysMax() + " keys");
+            return Map.of();
+        }
+        isFirstBuild = false;
+        return found;
+    }
+
+    private void warn(String line) {
+        if (scheduler.nanoTime() - warnedNanos >= WARNING_NANOS) {
+            warnedNanos = scheduler.nanoTime();
+            logger.warn(line);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (index != null) {
+            index.close();
+        }
+    }
+}

@@ -1,0 +1,292 @@
+package io.synod.node.learner.index;
+
+import io.synod.learner.output.Delivered;
+import io.synod.logging.Logger;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.problem.ProblemException;
+import io.synod.protocol.Digest;
+import io.synod.protocol.SessionLimits;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.entry.RewrittenBatch;
+import io.synod.protocol.entry.ValueBlocks;
+import io.synod.protocol.stream.KeyOriginal;
+import io.synod.protocol.stream.ValueDigests;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the values of the idempotency keys that the log's table may have forgotten (rule U6). A task follows the
+ * delivered log, so the index can always be deleted and made again. Thread-safe.
+ */
+public final class KeyIndex implements AutoCloseable {
+
+    /** The name of the index's directory in a learner's data directory. */
+    public static final String DIRECTORY = "key-index";
+
+    private static final Logger logger = Logger.of(KeyIndex.class);
+    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int STEP_INSTANCES = 1_024;
+    private static final long STEP_BYTES = 1 << 20;
+    /** After a crash, writers wait until at most so many steps have been made again. */
+    private static final int STEPS_A_FLUSH = 512;
+
+    private final DeliveredLog log;
+    private final StreamIndex streams;
+    private final Path directory;
+    private final IndexEngine.Opener engine;
+    private final long windowMillis;
+    private final Scheduler scheduler;
+    private final ScheduledThread task;
+    private final AtomicBoolean started = new AtomicBoolean();
+    /** Readers of the table hold the read lock, and whoever closes it holds the write lock. */
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    private volatile @Nullable KeyTable table;
+    private volatile long keylessThrough;
+    private volatile boolean isUseless;
+    private volatile boolean closed;
+    // Only the task uses the following fields.
+    private long steps;
+    private long retryNanos;
+    private boolean hasFailedBefore;
+
+    /**
+     * @param data the learner's data directory
+     * @param window for how long a key is kept at least
+     */
+    public KeyIndex(DeliveredLog log, StreamIndex streams, Path data, IndexEngine.Opener engine, Duration window,
+            Scheduler scheduler) {
+        this.log = log;
+        this.streams = streams;
+        this.directory = data.resolve(DIRECTORY);
+        this.engine = engine;
+        this.windowMillis = window.toMillis();
+        this.scheduler = scheduler;
+        this.retryNanos = scheduler.nanoTime();
+        this.task = scheduler.newTask("paxos-key-index", this::run);
+    }
+
+    /** Returns whether this process or an earlier one has begun the index. */
+    public boolean exists() {
+        return Files.exists(directory);
+    }
+
+    /** Says that the log's table of keys is empty after an instance. A beginning without keys is not read again. */
+    public void onKeyless(long instance) {
+        if (keylessThrough == instance - 1) {
+            keylessThrough = instance;
+        }
+    }
+
+    /** Has the log indexed from now on. The call does not wait. */
+    public void start() {
+        if (!started.get() && !closed && !started.getAndSet(true)) {
+            task.start();
+        }
+    }
+
+    /** Returns whether the index has an instance, and otherwise has it go on at once. */
+    public boolean reaches(long instance) {
+        KeyTable now = usable();
+        if (now != null && now.next() > instance) {
+            return true;
+        }
+        start();
+        task.unpark();
+        return false;
+    }
+
+    private @Nullable KeyTable usable() {
+        KeyTable now = table;
+        return now != null && !isUseless && now.log.equals(log.logId()) ? now : null;
+    }
+
+    /**
+     * Returns the originals of those keys that are more than halfway to being forgotten by the log's table.
+     *
+     * @return null if the index does not reach the instance {@code through}, or an original cannot be read now
+     */
+    public @Nullable Map<Digest, KeyOriginal> find(List<Digest> keys, long through, SessionLimits limits) {
+        Map<Digest, KeyTable.Place> places = new HashMap<>();
+        lock.readLock().lock();
+        try {
+            KeyTable now = usable();
+            if (now == null || now.next() <= through) {
+                return null;
+            }
+            for (Digest key : keys) {
+                KeyTable.Place place = now.find(key);
+                if (place != null && (now.uses() - place.uses() > limits.keysMax() / 2
+                        || log.last() - place.instance() > limits.expiryInstances() / 2)) {
+                    places.put(key, place);
+                }
+            }
+            return originalsAt(places);
+        } catch (IOException e) {
+            logger.warn("The index of idempotency keys cannot be read, and is made again: {}", e.toString());
+            isUseless = true;
+            return null;
+        } catch (RecordDamagedException | ProblemException e) {
+            return null;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** An erased value has left its digests in its batch (rule E4). */
+    private Map<Digest, KeyOriginal> originalsAt(Map<Digest, KeyTable.Place> places) {
+        Map<Long, Map<Integer, Digest>> byEntry = new HashMap<>();
+        places.forEach((key, place) -> byEntry.computeIfAbsent(place.entryInstance(), any -> new HashMap<>())
+                .put(place.ordinal(), key));
+        Map<Digest, KeyOriginal> originals = new HashMap<>();
+        byEntry.forEach((instance, wanted) -> {
+            Delivered delivered = log.unmasked(instance);
+            if (delivered != null) {
+                Map<Integer, ValueDigests> erased = RewrittenBatch.digestsOf(delivered.batch());
+                KeyTable.forEachKeyed(delivered, (keyed, ordinal) -> {
+                    Digest key = wanted.get(ordinal);
+                    if (key != null) {
+                        originals.put(key, original(Objects.requireNonNull(places.get(key)), keyed,
+                                erased.get(ordinal)));
+                    }
+                });
+            }
+        });
+        // An append without an idempotency key repeats nothing, whatever stands in for the key.
+        originals.values().removeIf(original -> original.essence().equals(Digest.NONE));
+        return originals;
+    }
+
+    private static KeyOriginal original(KeyTable.Place place, LogEntry.KeyedValue entry,
+            @Nullable ValueDigests erased) {
+        ValueDigests digests =
+                erased != null ? erased : ValueDigests.ofAny(ValueBlocks.valuesIn(entry.value().body()).iterator().next());
+        return new KeyOriginal(place.instance(), place.index(), digests.essence());
+    }
+
+    private long run() {
+        if (closed) {
+            closeTable();
+            return Scheduler.END;
+        }
+        try {
+            return scheduler.nanoTime() - retryNanos >= 0 && log.logId().isKnown() && step() ? 0 : REST_NANOS;
+        } catch (IOException | RuntimeException e) {
+            logger.warn("The index of idempotency keys in {} has failed, and is made again. Until then, values with"
+                    + " keys need another learner: {}", directory, e.toString());
+            isUseless = true;
+            retryNanos = scheduler.nanoTime() + (hasFailedBefore ? RETRY_NANOS : 0);
+            hasFailedBefore = true;
+            return REST_NANOS;
+        }
+    }
+
+    /** Returns whether more is to be done at once. */
+    private boolean step() throws IOException {
+        if (isUseless) {
+            closeTable();
+            StoreFiles.deleteTree(directory);
+            isUseless = false;
+        }
+        KeyTable now = table;
+        if (now == null) {
+            now = open();
+            table = now;
+        }
+        if (!now.log.equals(log.logId()) || now.next() < log.first() || now.hole > 0 && isReadable(now.hole)
+                || now.cutAt > log.first() && !streams.isGrowing()) {
+            isUseless = true;
+            return true;
+        }
+        return now.next() <= log.last() && follow(now);
+    }
+
+    private boolean isReadable(long instance) {
+        try {
+            return log.unmasked(instance) != null;
+        } catch (RecordDamagedException | ProblemException e) {
+            return false;
+        }
+    }
+
+    private KeyTable open() throws IOException {
+        long retained = log.first();
+        long first;
+        try {
+            first = log.times().find(scheduler.currentTimeMillis() - windowMillis).first();
+        } catch (RecordDamagedException e) {
+            first = e.hole().first();
+        }
+        IndexEngine opened = engine.open(directory);
+        try {
+            return new KeyTable(opened, log.logId(), Math.max(first, keylessThrough + 1),
+                    first <= retained && keylessThrough < retained);
+        } catch (IOException | RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    private boolean follow(KeyTable now) throws IOException {
+        now.turnOver(scheduler.currentTimeMillis(), windowMillis, log.first());
+        long from = now.next();
+        long next = from;
+        long bytes = 0;
+        try {
+            for (; next - from < STEP_INSTANCES && bytes < STEP_BYTES; next++) {
+                Delivered delivered = log.unmasked(next);
+                if (delivered == null) {
+                    break;
+                }
+                now.add(delivered);
+                bytes += delivered.batch().length();
+            }
+        } catch (RecordDamagedException e) {
+            now.hole = now.hole > 0 ? now.hole : next;
+            next = Math.max(next, e.hole().last()) + 1;
+        } catch (ProblemException ignored) {
+            // The store cannot open a file for now, and the next step tries again.
+        }
+        now.commit(next);
+        steps++;
+        if (steps % STEPS_A_FLUSH == 0) {
+            now.flush();
+        }
+        return next - from >= STEP_INSTANCES || bytes >= STEP_BYTES;
+    }
+
+    private void closeTable() {
+        lock.writeLock().lock();
+        try {
+            KeyTable now = table;
+            table = null;
+            if (now != null) {
+                now.close();
+            }
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        task.unpark();
+        // Another node may open the directory next.
+        var unused = task.join(Duration.ofSeconds(10));
+    }
+}
