@@ -146,6 +146,18 @@ function tables(cluster) {
       log.usedBytes == null ? '' : size(log.usedBytes), log.freeBytes == null ? 'in memory' : size(log.freeBytes)],
     remark: eventsGo(log),
   }));
+  // Small holdings come and go with each request, and would make the page jump.
+  const shares = cluster.members.flatMap((m) => (m.view?.sharing ?? []).flatMap((pool) => pool.holders
+    .filter((holder) => holder.refused || holder.held > Math.max(1, pool.limit / 100))
+    .map((holder) => ({ ...m, role: pool, holder }))));
+  table('sharing', ['', 'token', 'resource', 'holds', 'all use', 'limit'], shares, ({ node, role: pool, holder }) => {
+    const amount = pool.resource.endsWith('_bytes') ? size : count;
+    return {
+      cells: [node, holder.token, pool.unit,
+        holder.refused ? ['warn', `${amount(holder.held)}, refused more`] : amount(holder.held),
+        amount(pool.used), amount(pool.limit)],
+    };
+  });
   const scrubbing = withRole(cluster, 'learner').filter((l) => l.view?.history?.scrub);
   table('scrubs', ['', 'last scrub ended', 'present scrub', 'instances healed'], scrubbing, ({ node, role, view: { history } }) => ({
     cells: [node, history.scrub.endedAt ? clock(history.scrub.endedAt) : 'none yet',

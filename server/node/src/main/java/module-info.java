@@ -43,5 +43,6 @@ open module synod.node {
     exports io.synod.node.reading.subscription to synod.embedded;
     exports io.synod.node.report to synod.embedded;
     exports io.synod.node.schema to synod.embedded;
+    exports io.synod.node.sharing to synod.embedded;
     exports io.synod.node.status to synod.embedded;
 }

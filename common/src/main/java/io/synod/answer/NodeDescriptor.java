@@ -25,7 +25,9 @@ public record NodeDescriptor(
         @JsonDoc(value = "What the learner keeps of the log, and who has yet to read it; null for a node without"
                 + " a learner") @Nullable LogSummary log,
         @JsonDoc(value = "The learner's holes, its scrub and its healing; null for a node without a learner",
-                opaque = true) @Nullable HistoryStatus history) {
+                opaque = true) @Nullable HistoryStatus history,
+        @JsonDoc(value = "Which tokens hold how much of what callers share",
+                opaque = true) @Nullable List<ResourceUse> sharing) {
 
     /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks (null in 0.1). */
     public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels) {}

@@ -130,6 +130,10 @@ public record Verdict(Level level, String title, String text) {
     /** Judges a cluster whose services are all well. */
     private static Verdict ofComplete(ClusterReport now, ServiceReport leader) {
         String stuck = ConsumerHealth.stuck(now);
+        String refused = SharingHealth.refused(now);
+        if (!refused.isEmpty()) {
+            return new Verdict(Level.WARN, "A token has used up its share.", (refused + " " + stuck).strip());
+        }
         if (!stuck.isEmpty()) {
             return new Verdict(Level.WARN, "A consumer is stuck.", stuck);
         }

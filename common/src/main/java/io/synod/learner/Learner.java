@@ -65,6 +65,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Learner implements Role {
 
+    /** So many erasures may wait for their decision. */
+    public static final int ERASURES_MAX = ErasureRequests.REQUESTS_MAX;
+
     /** The text that explains why delivery is paused; see {@link #diskNearlyFull}. */
     public static final String DISK_NEARLY_FULL =
             "the disk of its store is nearly full: it delivers nothing more until there is room";

@@ -14,6 +14,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.TextTable;
 import io.synod.health.ClusterReport;
 import io.synod.health.ServiceReport;
+import io.synod.health.SharingHealth;
 import io.synod.health.Survey;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
@@ -156,6 +157,7 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
         }
         notes.addAll(report().retentionNotes());
         notes.addAll(consumers());
+        notes.addAll(SharingHealth.notes(report()));
         boolean elsewhere = services.stream().allMatch(ServiceState::isRemote);
         for (ServiceName service : former) {
             String named = service.type() + " " + service.id();

@@ -1,10 +1,12 @@
 package io.synod.service.client;
 
 import io.synod.client.ClientSettings;
+import io.synod.node.ServerNode;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.client.ClientPart;
 import io.synod.node.client.OldKeys;
 import io.synod.node.http.Binding;
+import io.synod.node.sharing.Resource;
 import io.synod.node.status.NodeViews;
 import io.synod.service.client.socket.SubmitWebSocketConfiguration;
 import io.synod.service.client.socket.Submitters;
@@ -56,13 +58,18 @@ public class SubmissionConfiguration {
 
     /** What bodies may take that have no outcome yet. */
     @Bean
-    ByteBudget byteBudget(ClientSettings settings) {
-        return new ByteBudget(settings.queueBytesMax());
+    ByteBudget byteBudget(ClientSettings settings, ServerNode node) {
+        ByteBudget budget = new ByteBudget(settings.queueBytesMax());
+        node.sharing().pool(Resource.BODY_BYTES).setLimit(settings.queueBytesMax(), budget::taken);
+        return budget;
     }
 
     @Bean
-    Submitters submitters(Submissions submissions, OldKeys oldKeys, ClientSettings settings) {
-        return new Submitters(submissions, oldKeys, submissions::submit, settings.queueValuesMax(), settings.queueBytesMax());
+    Submitters submitters(Submissions submissions, OldKeys oldKeys, ClientSettings settings, ServerNode node) {
+        Submitters submitters = new Submitters(submissions, oldKeys, submissions::submit, settings.queueValuesMax(),
+                settings.queueBytesMax());
+        submitters.setLimits(node.sharing());
+        return submitters;
     }
 
     @Bean

@@ -10,6 +10,7 @@ import io.synod.node.api.SubmitApi;
 import io.synod.node.client.OldKeys;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
 import io.synod.submission.StreamCalls;
@@ -92,6 +93,7 @@ final class SubmitHandlers {
         }
         // A body that does not say how long it is may be as long as any.
         long bytes = announced < 0 ? bodyBytesMax : announced;
+        request.take(Resource.BODY_BYTES, bytes);
         if (!budget.tryTake(bytes)) {
             throw overloaded("Too many bytes of values wait at this client (paxos.client.queue-bytes-max).");
         }

@@ -41,6 +41,17 @@ public final class OwnershipTable {
         return entry == null ? 0 : entry.epoch;
     }
 
+    /** Returns the number of parked values of each consumer that has any. */
+    public Map<String, Integer> parkedCounts() {
+        Map<String, Integer> counts = new TreeMap<>();
+        entries.forEach((name, entry) -> {
+            if (!entry.parked.isEmpty()) {
+                counts.put(name, entry.parked.size());
+            }
+        });
+        return counts;
+    }
+
     /** Returns a count that rises whenever this object changes a lease, or begins to await a reset. */
     long changes() {
         return changes;

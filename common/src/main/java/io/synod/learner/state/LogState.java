@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogState {
 
+    /** The state remembers the past of so many replicated objects. */
+    public static final int OBJECTS_MAX = ObjectTable.OBJECTS_MAX;
+
     private final SessionTable sessions;
     private final RollingHash hash;
     private final DeliveredChanges changes = new DeliveredChanges();
@@ -202,6 +205,11 @@ public final class LogState {
     public int consumerCount() {
         StreamTable streams = sessions.streams();
         return streams == null ? 0 : streams.consumers().size();
+    }
+
+    /** Returns how many replicated objects the state remembers. */
+    public int objectCount() {
+        return objects == null ? 0 : objects.size();
     }
 
     /** Returns what this state of a log knows about a replicated object; null below protocol level 4. */

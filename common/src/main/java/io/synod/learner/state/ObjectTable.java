@@ -79,6 +79,10 @@ final class ObjectTable {
                 unknownThrough == 0 ? Past.NONE : ofOldLog);
     }
 
+    int size() {
+        return changes.size();
+    }
+
     /** Returns how many bytes {@link #writeTo} writes. */
     int length() {
         return Long.BYTES + 1 + Integer.BYTES + OBJECT_BYTES * changes.size();

@@ -19,6 +19,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.reading.subscription.Subscribers;
+import io.synod.node.sharing.Resource;
 import io.synod.node.status.StoreProbe;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationListener;
@@ -75,23 +76,30 @@ public class LearnerConfiguration {
     /** A replica takes values itself. */
     @Bean
     @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
-    Binding relayedValueCall(ClientServices services, ServiceCalls calls, PropertyValues properties) {
-        return new Binding(SubmitApi.VALUE, relay(services, calls, properties)::submit);
+    Binding relayedValueCall(ClientServices services, ServiceCalls calls, PropertyValues properties,
+            ServerNode node) {
+        return new Binding(SubmitApi.VALUE, relay(services, calls, properties, node)::submit);
     }
 
     @Bean
     @ConditionalOnProperty(name = "paxos.role", havingValue = "learner", matchIfMissing = true)
-    Binding relayedAppendCall(ClientServices services, ServiceCalls calls, PropertyValues properties) {
-        return new Binding(SubmitApi.APPEND, relay(services, calls, properties)::append);
+    Binding relayedAppendCall(ClientServices services, ServiceCalls calls, PropertyValues properties,
+            ServerNode node) {
+        return new Binding(SubmitApi.APPEND, relay(services, calls, properties, node)::append);
     }
 
-    private static SubmissionRelay relay(ClientServices services, ServiceCalls calls, PropertyValues properties) {
-        return new SubmissionRelay(services, calls, Math.toIntExact(properties.get(VALUE_BYTES_MAX)));
+    private static SubmissionRelay relay(ClientServices services, ServiceCalls calls, PropertyValues properties,
+            ServerNode node) {
+        int valueBytesMax = Math.toIntExact(properties.get(VALUE_BYTES_MAX));
+        node.sharing().pool(Resource.BODY_BYTES).setLimit(SubmissionRelay.checkedBytesMax(valueBytesMax), () -> 0);
+        return new SubmissionRelay(services, calls, valueBytesMax);
     }
 
     @Bean
-    Subscribers subscribers(DeliveredLog log, PropertyValues properties) {
-        return new Subscribers(log, new LogWatch(log), properties.get(SUBSCRIBERS_MAX));
+    Subscribers subscribers(DeliveredLog log, PropertyValues properties, ServerNode node) {
+        Subscribers subscribers = new Subscribers(log, new LogWatch(log), properties.get(SUBSCRIBERS_MAX));
+        subscribers.setLimits(node.sharing());
+        return subscribers;
     }
 
     /** Subscribers are told of the stop first of all, so that the web server need not wait for them. */

@@ -6,6 +6,8 @@ import io.synod.node.api.ReadApi;
 import io.synod.node.http.Binding;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.subscription.Subscribers;
+import io.synod.node.reading.subscription.Subscription;
+import io.synod.node.sharing.Resource;
 import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -30,8 +32,11 @@ class LearnerWebSocketConfiguration implements WebSocketConfigurer {
 
     @Bean
     Binding subscribeCall(Subscribers subscribers) {
-        return Handshakes.bind(ReadApi.WEB_SOCKET, request -> Map.of(ValuesWebSocketHandler.SUBSCRIPTION,
-                subscribers.admit(request.query(), request.exchange()::setHeader)));
+        return Handshakes.bind(ReadApi.WEB_SOCKET, request -> {
+            Subscription asked = subscribers.admit(request.query(), request.exchange()::setHeader);
+            request.take(Resource.SUBSCRIPTIONS, 1);
+            return Map.of(ValuesWebSocketHandler.SUBSCRIPTION, asked);
+        });
     }
 
     @Bean

@@ -8,6 +8,7 @@ import io.synod.node.api.IdempotencyKeyHeader;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
 import io.synod.submission.concurrent.ByteBudget;
@@ -69,9 +70,13 @@ final class SubmissionRelay {
      */
     SubmissionRelay(Supplier<List<PeerAddress>> services, ServiceCalls calls, int valueBytesMax) {
         this.valueBytesMax = valueBytesMax;
-        this.budget = new ByteBudget(Math.max(CHECKED_BYTES_MAX, AppendRequest.jsonBytesMax(valueBytesMax)));
+        this.budget = new ByteBudget(checkedBytesMax(valueBytesMax));
         this.services = services;
         this.calls = calls;
+    }
+
+    static int checkedBytesMax(int valueBytesMax) {
+        return Math.max(CHECKED_BYTES_MAX, AppendRequest.jsonBytesMax(valueBytesMax));
     }
 
     /** The query has the value's streams and headers. */
@@ -117,6 +122,7 @@ final class SubmissionRelay {
         long announced = request.exchange().requestBytes();
         requireAtMost(announced, bytesMax);
         long bytes = announced < 0 ? bytesMax : announced;
+        request.take(Resource.BODY_BYTES, bytes);
         if (!budget.tryTake(bytes)) {
             throw ProblemException.overloaded(
                     "Too many bytes of values wait at this learner. It is certainly not submitted; try again later.");

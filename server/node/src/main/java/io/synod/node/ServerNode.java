@@ -14,6 +14,7 @@ import io.synod.logging.Logger;
 import io.synod.node.acceptor.AcceptorPart;
 import io.synod.node.client.ClientPart;
 import io.synod.node.client.RemoteLearners;
+import io.synod.node.client.RemoteTables;
 import io.synod.node.learner.HoldingSurvey;
 import io.synod.node.learner.LearnerHost;
 import io.synod.node.learner.LearnerPart;
@@ -26,6 +27,7 @@ import io.synod.node.part.Placement;
 import io.synod.node.part.RolePart;
 import io.synod.node.part.UdpBindException;
 import io.synod.node.proposer.ProposerPart;
+import io.synod.node.sharing.Sharing;
 import io.synod.node.status.NodeViews;
 import io.synod.node.status.RoleProbe;
 import io.synod.protocol.NodeType;
@@ -81,6 +83,7 @@ public final class ServerNode implements AutoCloseable {
     private final StorageEngine storage;
     private final List<RolePart> parts = new ArrayList<>();
     private final NodeViews views;
+    private final Sharing sharing;
     private final DropLog dropLog;
     private final GracefulShutdown shutdown;
     /** The actions that close the stores, in the reverse order of opening. */
@@ -142,8 +145,17 @@ public final class ServerNode implements AutoCloseable {
             probes.add(part.probe());
         }
         this.views = new NodeViews(loop, node, probes);
+        this.sharing = newSharing(core, learnerPart, calls);
         this.dropLog = new DropLog(node, transport.endpoint());
         this.shutdown = new GracefulShutdown(loop, roles);
+    }
+
+    private static Sharing newSharing(NodeCore core, @Nullable LearnerPart learner, ServiceCalls calls) {
+        if (learner != null) {
+            return Sharing.of(learner);
+        }
+        return core.description().has(RoleType.CLIENT) ? RemoteTables.newSharing(new RemoteLearners(core, calls, null))
+                : new Sharing();
     }
 
     private static List<Role> present(@Nullable Role... roles) {
@@ -362,6 +374,11 @@ public final class ServerNode implements AutoCloseable {
     /** Where the node is, and so where clients of this process that reach a replica in memory must be. */
     public Placement placement() {
         return placement;
+    }
+
+    /** Returns the pools of what the callers of this node share. */
+    public Sharing sharing() {
+        return sharing;
     }
 
     public NodeCore core() {

@@ -2,9 +2,11 @@ package io.synod.boot;
 
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.observability.HelpTexts;
+import io.synod.boot.observability.Meters;
 import io.synod.boot.observability.NodeHealth;
 import io.synod.boot.observability.NodeMetrics;
 import io.synod.node.ServerNode;
@@ -43,6 +45,18 @@ class NodeObservabilityConfiguration {
     @Bean
     NodeMetrics nodeMetrics(ServerNode node) {
         return new NodeMetrics(node.core(), node.transport().endpoint());
+    }
+
+    /** Anyone may read the metrics, so they name no token. */
+    @Bean
+    MeterBinder sharingMetrics(ServerNode node) {
+        return registry -> node.sharing().pools().forEach(pool -> {
+            Meters meters = new Meters(registry);
+            String[] tags = {"resource", pool.resource().tag()};
+            meters.gauge("paxos.shared.used", pool::used, tags);
+            meters.gauge("paxos.shared.limit", pool::limit, tags);
+            meters.counter("paxos.shared.refused", pool::refused, tags);
+        });
     }
 
     @Bean

@@ -4,6 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.boot.http.Handshakes;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.sharing.Resource;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ final class SubmitHandshake implements Handshakes.Admission {
             throw ProblemException.unavailable(ProblemType.OVERLOADED,
                     "there are " + Submitters.MAX + " WebSockets that submit, and no more are taken");
         }
+        request.take(Resource.SUBMIT_SOCKETS, 1);
         String[] keys = request.query().get("keys");
         return keys == null ? Map.of() : Map.of(KEYS, keys[0]);
     }

@@ -1,6 +1,10 @@
 package io.synod.service.client.socket;
 
+import io.synod.boot.http.Handshakes;
 import io.synod.boot.submit.AppendRequest;
+import io.synod.node.problem.ProblemException;
+import io.synod.node.sharing.Pool;
+import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import jakarta.websocket.Session;
 import java.io.ByteArrayOutputStream;
@@ -31,6 +35,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
      */
     private static final class Incoming {
         private final Submitter submitter;
+        private final Pool.Hold parts;
         private final SubmitFormat binary = new BinarySubmitFormat();
         private final SubmitFormat json = JsonSubmitFormat.outcomes();
         private final StringBuilder text = new StringBuilder();
@@ -38,7 +43,8 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
         private long held;
         private boolean closed;
 
-        Incoming(Submitter submitter) {
+        Incoming(Submitter submitter, Pool.Hold parts) {
+            this.parts = parts;
             this.submitter = submitter;
         }
     }
@@ -70,7 +76,8 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
         session.setMaxBinaryMessageBufferSize(BUFFER_BYTES);
         String keys = socket.getAttributes().get(SubmitHandshake.KEYS) instanceof String given ? given : null;
         Submitter submitter = new Submitter(socket, session.getBasicRemote(), submitters, keys);
-        socket.getAttributes().put(INCOMING, new Incoming(submitter));
+        socket.getAttributes().put(INCOMING,
+                new Incoming(submitter, Handshakes.shareOf(socket).open(Resource.FRAME_BYTES)));
         submitter.start();
     }
 
@@ -143,23 +150,36 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
                 // The rest of a frame still comes after the connection was closed here.
                 return false;
             }
-            if (incoming.held + length > max) {
-                why = CloseStatus.TOO_BIG_TO_PROCESS.withReason("a frame has at most " + max + " bytes");
-            } else if (submitters.frames().tryTake(length)) {
-                incoming.held += length;
-                return true;
-            } else {
-                why = CloseStatus.SERVICE_OVERLOAD.withReason(
-                        "too many bytes of values wait here (paxos.client.queue-bytes-max)");
-            }
+            why = incoming.held + length > max
+                    ? CloseStatus.TOO_BIG_TO_PROCESS.withReason("a frame has at most " + max + " bytes")
+                    : takeRoom(incoming, length);
         }
-        incoming.submitter.end(why);
-        return false;
+        if (why != null) {
+            incoming.submitter.end(why);
+        }
+        return why == null;
+    }
+
+    /** Returns why there is no room; null if it is taken. */
+    private @Nullable CloseStatus takeRoom(Incoming incoming, int length) {
+        try {
+            incoming.parts.take(length);
+        } catch (ProblemException e) {
+            return status(CloseStatus.SERVICE_OVERLOAD, e);
+        }
+        if (!submitters.frames().tryTake(length)) {
+            incoming.parts.give(length);
+            return CloseStatus.SERVICE_OVERLOAD
+                    .withReason("too many bytes of values wait here (paxos.client.queue-bytes-max)");
+        }
+        incoming.held += length;
+        return null;
     }
 
     private void giveBack(Incoming incoming, boolean closed) {
         synchronized (incoming) {
             submitters.frames().give(incoming.held);
+            incoming.parts.give(incoming.held);
             incoming.held = 0;
             incoming.closed |= closed;
         }
@@ -183,6 +203,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
         Incoming incoming = incoming(socket);
         if (incoming != null) {
             giveBack(incoming, true);
+            incoming.parts.close();
             incoming.submitter.disconnected();
         }
     }

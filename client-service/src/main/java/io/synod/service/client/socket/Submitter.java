@@ -1,5 +1,6 @@
 package io.synod.service.client.socket;
 
+import io.synod.boot.http.Handshakes;
 import io.synod.boot.http.SocketTokens;
 import io.synod.boot.submit.AppendProblems;
 import io.synod.boot.submit.AppendRequest;
@@ -7,6 +8,9 @@ import io.synod.node.access.Rights;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.EndingWebSocket;
+import io.synod.node.sharing.Pool;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Share;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
@@ -51,6 +55,8 @@ final class Submitter implements EndingWebSocket {
     private final Submitters submitters;
     private final @Nullable String keys;
     private final Rights rights;
+    private final Share share;
+    private final Pool.Hold room;
     private final LinkedBlockingQueue<OutcomeRun> outcomes = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -66,6 +72,8 @@ final class Submitter implements EndingWebSocket {
         this.remote = remote;
         this.submitters = submitters;
         this.keys = keys;
+        this.share = Handshakes.shareOf(socket);
+        this.room = share.open(Resource.SUBMITTED_BYTES);
         this.rights = Rights.of(SocketTokens.callerOf(socket));
     }
 
@@ -84,6 +92,7 @@ final class Submitter implements EndingWebSocket {
             } finally {
                 gone = true;
                 watch.close();
+                room.close();
                 submitters.leave(this);
                 // The thread that reads must not wait for what nobody sends any more.
                 window.release(WINDOW);
@@ -122,6 +131,7 @@ final class Submitter implements EndingWebSocket {
         format = answers;
         try {
             batch.values().forEach(value -> rights.requireValue(value, keys != null));
+            batch.values().forEach(value -> share.admitValue(value, keys != null));
         } catch (ProblemException e) {
             refuse(batch.number(), batch.values().size(), e);
             return;
@@ -165,9 +175,10 @@ final class Submitter implements EndingWebSocket {
         try {
             AtomicAppend append = request.toAppend(keys != null);
             rights.requireAppend(append);
+            share.admitAppend(append);
             if (enter(1)) {
                 submitters.append(append, keys == null ? null : rights.keyFor(key(keys, number), append), request.log(),
-                        outcome -> outcomes.add(OutcomeRun.of(number, outcome)));
+                        outcome -> outcomes.add(OutcomeRun.of(number, outcome)), room);
             }
         } catch (IllegalArgumentException e) {
             refuse(number, 1, beyondBound(e));
@@ -202,7 +213,7 @@ final class Submitter implements EndingWebSocket {
             return;
         }
         submitters.submit(values, keys == null ? null : keys(keys, number, values),
-                (first, count, outcome) -> outcomes.add(OutcomeRun.of(number + first, count, outcome)));
+                (first, count, outcome) -> outcomes.add(OutcomeRun.of(number + first, count, outcome)), room);
     }
 
     private List<Bytes> keys(String prefix, long number, List<Bytes> values) {

@@ -2,6 +2,9 @@ package io.synod.service.client.socket;
 
 import io.synod.node.client.OldKeys;
 import io.synod.node.reading.subscription.EndingWebSocket;
+import io.synod.node.sharing.Pool;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Sharing;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
@@ -60,6 +63,7 @@ public final class Submitters implements SmartLifecycle {
     private final int bytesMax;
     private final Semaphore room;
     private final ByteBudget frames;
+    private final long frameBytesMax;
     private final Set<Submitter> open = ConcurrentHashMap.newKeySet();
     private volatile boolean running;
 
@@ -78,6 +82,14 @@ public final class Submitters implements SmartLifecycle {
         overheadBytes = Math.max(OVERHEAD_BYTES, Math.ceilDiv(bytesMax, values));
         room = new Semaphore(bytesMax, true);
         frames = new ByteBudget(queueBytesMax);
+        frameBytesMax = queueBytesMax;
+    }
+
+    /** Tells the node's pools of what the WebSockets share. */
+    public void setLimits(Sharing sharing) {
+        sharing.pool(Resource.SUBMIT_SOCKETS).setLimit(MAX, open::size);
+        sharing.pool(Resource.FRAME_BYTES).setLimit(frameBytesMax, frames::taken);
+        sharing.pool(Resource.SUBMITTED_BYTES).setLimit(bytesMax, () -> bytesMax - room.availablePermits());
     }
 
     void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
@@ -116,36 +128,36 @@ public final class Submitters implements SmartLifecycle {
     }
 
     /** Submits values as soon as there is room for them, except those whose keys were used long ago. */
-    void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes)
+    void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes, Pool.Hold own)
             throws InterruptedException {
         Map<Integer, ValueOutcome> known = keys == null ? Map.of() : oldKeys.outcomesOf(keys, values::get);
         if (keys == null || known.isEmpty()) {
-            pass(values, keys, outcomes);
+            pass(values, keys, outcomes, own);
             return;
         }
         for (int i = 0; i < values.size(); i++) {
             int at = i;
             ValueOutcome outcome = known.get(at);
             if (outcome == null) {
-                pass(List.of(values.get(at)), List.of(keys.get(at)), (_, _, told) -> outcomes.accept(at, 1, told));
+                pass(List.of(values.get(at)), List.of(keys.get(at)), (_, _, told) -> outcomes.accept(at, 1, told), own);
             } else {
                 outcomes.accept(at, 1, outcome);
             }
         }
     }
 
-    private void pass(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes)
+    private void pass(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes, Pool.Hold own)
             throws InterruptedException {
         long bytes = 0;
         for (Bytes value : values) {
             bytes += value.length();
         }
-        int taken = takeRoom(values.size(), bytes, keys != null);
-        target.submit(values, keys, new Settled(values.size(), taken, outcomes));
+        int taken = takeRoom(values.size(), bytes, keys != null, own);
+        target.submit(values, keys, new Settled(values.size(), taken, outcomes, own));
     }
 
     /** Submits an append as soon as there is room for it. The append takes the room of a value with a key. */
-    void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome)
+    void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome, Pool.Hold own)
             throws InterruptedException {
         ValueOutcome repeat = oldKeys.outcomeOf(key, append::toBytes);
         if (repeat != null) {
@@ -153,18 +165,21 @@ public final class Submitters implements SmartLifecycle {
             return;
         }
         submissions.submit(append, key, log, bytes -> {
-            int taken = takeRoom(1, bytes, true);
+            int taken = takeRoom(1, bytes, true, own);
             return known -> {
                 outcome.accept(known);
+                own.give(taken);
                 room.release(taken);
             };
         }, outcome);
     }
 
     /** Waits for room for values that have so many bytes in all, and returns how much room they have taken. */
-    private int takeRoom(int values, long bytes, boolean keyed) throws InterruptedException {
+    private int takeRoom(int values, long bytes, boolean keyed, Pool.Hold own) throws InterruptedException {
         long overhead = (long) values * (keyed ? Math.max(overheadBytes, KEYED_OVERHEAD_BYTES) : overheadBytes);
         int taken = (int) Math.min(bytes + overhead, bytesMax);
+        // Every value gets an outcome by its deadline, so this wait ends.
+        var _ = own.awaitRoom(taken, () -> true);
         room.acquire(taken);
         return taken;
     }
@@ -173,9 +188,11 @@ public final class Submitters implements SmartLifecycle {
     private final class Settled implements Submissions.Outcomes {
         private int left;
         private final int taken;
+        private final Pool.Hold own;
         private final Submissions.Outcomes outcomes;
 
-        Settled(int values, int taken, Submissions.Outcomes outcomes) {
+        Settled(int values, int taken, Submissions.Outcomes outcomes, Pool.Hold own) {
+            this.own = own;
             this.left = values;
             this.taken = taken;
             this.outcomes = outcomes;
@@ -186,6 +203,7 @@ public final class Submitters implements SmartLifecycle {
             outcomes.accept(first, count, outcome);
             left -= count;
             if (left == 0) {
+                own.give(taken);
                 room.release(taken);
             }
         }

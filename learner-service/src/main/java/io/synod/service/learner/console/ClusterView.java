@@ -177,7 +177,8 @@ public final class ClusterView {
     /** Returns what a page needs of a view. The transport and the peers stay out. */
     private static JsonNode essence(JsonNode view) {
         ObjectNode essence = JSON.createObjectNode().set("loop", view.path("loop")).set("roles", view.path("roles"));
-        Stream.of("log", "history").filter(view::has).forEach(part -> essence.set(part, view.path(part)));
+        Stream.of("log", "history", "sharing").filter(view::has)
+                .forEach(part -> essence.set(part, view.path(part)));
         return essence;
     }
 }

@@ -12,6 +12,7 @@ import io.synod.node.http.Request;
 import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.schema.RecordJson;
+import io.synod.node.sharing.Resource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -71,6 +72,7 @@ public final class CheckpointHandlers {
     public void store(Request request) throws IOException {
         long instance = CheckpointCalls.instance(request.text("instance"));
         CheckpointCalls.requireWhole(request.exchange().requestHeader("Content-Range"));
+        request.take(Resource.UPLOADS, 1);
         CheckpointCalls.Stored stored =
                 calls.put(request.text("name"), instance, request.find(CheckpointCalls.LOG_HEADER), replaced -> {
                     requirePreconditions(request, replaced);

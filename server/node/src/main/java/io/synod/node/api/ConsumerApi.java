@@ -67,7 +67,7 @@ final class ConsumerApi {
             });
 
     private static final Call CLAIM = change("claim", "Become the owner of a consumer", "'owner':'shop-1/7f3a'",
-            call -> call.learner().consumerCalls().claim(call.consumer(), call.owner(), call.leaseMillis()))
+            call -> call.learner().consumerCalls().claim(call.admittedConsumer(), call.owner(), call.leaseMillis()))
             .describedAs("Raises the epoch, which the owner's moves and reads then carry. The lease counts from when"
                     + " the request was sent. The present owner gets its epoch again. A refused claim writes nothing,"
                     + " so a standby repeats it, about four times a second.")
@@ -93,7 +93,7 @@ final class ConsumerApi {
 
     private static final Call PARK = withFault(VALUE.required(), change("park", "Park a value",
             OF_OWNER + ",'position':'1:0'",
-            call -> call.report(OwnerCalls.park(call.epoch(), call.fault())).withOnlyDue()))
+            call -> call.park().withOnlyDue()))
             .describedAs("Keeps a reference to a value that the owner is about to pass without handling it. A value"
                     + " that is parked already is no longer due.")
             .unaudited().parameter(EPOCH.required())
@@ -106,7 +106,7 @@ final class ConsumerApi {
             .problem(409, "The epoch has ended", fenced(), FENCED);
 
     private static final Call RESET = change("reset", "Create or move a consumer", "'from':'earliest'",
-            call -> call.run(OperatorCalls.reset(call.target())))
+            ConsumerRequest::reset)
             .describedAs("Ends the owner's epoch, and begins a generation. Parked values from the new position on are"
                     + " forgotten, since they will be read again.")
             .parameter(text(BODY, "from", "Where it reads on: a position, a time, earliest or latest").required())

@@ -7,6 +7,8 @@ import io.synod.node.http.Request;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.policy.ownership.ConsumerCall;
+import io.synod.node.policy.ownership.OperatorCalls;
+import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
@@ -32,6 +34,16 @@ record ConsumerRequest(Request request, LearnerPart learner) {
     /** Runs a call that may report a fault, and keeps the fault's message. */
     ConsumerOwnership report(ConsumerCall call) throws IOException, InterruptedException {
         return keepMessage(faultOfMessage(), run(call));
+    }
+
+    ConsumerOwnership reset() throws IOException, InterruptedException {
+        ConsumerCall reset = OperatorCalls.reset(target());
+        return learner.consumerCalls().run(admittedConsumer(), reset);
+    }
+
+    ConsumerOwnership park() throws IOException, InterruptedException {
+        request.share().admitParked(consumer(), value());
+        return report(OwnerCalls.park(epoch(), fault()));
     }
 
     /** Renews a lease, and keeps the message of its fault. */
@@ -70,6 +82,12 @@ record ConsumerRequest(Request request, LearnerPart learner) {
 
     String consumer() throws IOException {
         return name("consumer", request.text("name"));
+    }
+
+    /** Returns the consumer of a call that creates it if it is missing. */
+    String admittedConsumer() throws IOException {
+        request.share().admitConsumer(consumer());
+        return consumer();
     }
 
     String owner() throws IOException {

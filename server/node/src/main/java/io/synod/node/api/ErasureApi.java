@@ -34,6 +34,7 @@ import io.synod.node.http.Request;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.report.Remains;
+import io.synod.node.sharing.Resource;
 import java.io.IOException;
 import java.util.List;
 
@@ -185,6 +186,7 @@ public final class ErasureApi {
         // If a bound under another name were ignored, the whole stream would be erased.
         request.requireOnlyDeclared();
         String logId = request.find("logId");
+        request.take(Resource.ERASURES, 1);
         request.json(erasures.erase(stream, request.findBound("upTo"), logId == null ? request.logInHeader() : logId,
                 request::audit));
     }

@@ -13,6 +13,7 @@ import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.HttpRole;
 import io.synod.learner.state.ObjectHistory;
+import io.synod.node.client.RemoteTables;
 import io.synod.node.http.Call;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Parameter;
@@ -23,8 +24,10 @@ import io.synod.node.reading.BinaryPages;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamPages;
+import io.synod.node.sharing.LearnerTables;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.read.PageRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
@@ -85,6 +88,10 @@ final class PeerApi {
                     .handledBy(served -> request -> served.learner().leaseCall().answer(
                             served.learner().quietRenewals().take(LeaseCall.claimsIn(request.text("claims"))),
                             request.exchange())),
+            call("GET", RemoteTables.PATH, "listConsumerNames", "The names of the consumers")
+                    .handledBy(served -> request -> request.bytes(
+                            String.join("\n", new LearnerTables(served.learner()).consumerNames())
+                                    .getBytes(StandardCharsets.UTF_8))),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> held(served, request -> served.learner().states().newest())),
             call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")

@@ -17,6 +17,7 @@ import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValueMaker;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.schema.RecordJson;
+import io.synod.node.sharing.Resource;
 import io.synod.read.ReadStart;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -82,6 +83,7 @@ final class ValueLines {
             begin(request, range.cursor().isComplete()).flush();
             return;
         }
+        request.take(Resource.SUBSCRIPTIONS, 1);
         if (!subscribers.enter()) {
             throw ProblemException.overloaded("there are " + subscribers.max()
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");

@@ -131,6 +131,11 @@ public final class ChannelExchange implements Exchange {
         return connection;
     }
 
+    @Override
+    public boolean hasOwnConnection() {
+        return false;
+    }
+
     /** A library since 0.5.0 moves at once for this type, and for the status 503 it tries until its deadline. */
     @Override
     public ProblemException sendElsewhere(ProblemException refusal) {

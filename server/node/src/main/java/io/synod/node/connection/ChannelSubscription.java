@@ -12,6 +12,8 @@ import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.Subscription;
 import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.node.sharing.Holds;
+import io.synod.node.sharing.Resource;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
 import java.io.IOException;
@@ -30,8 +32,10 @@ public final class ChannelSubscription implements SubscriberSocket {
     private final Channel channel;
     private final String source;
     private final Object application;
+    private final Holds place;
 
-    private ChannelSubscription(Channel channel, String source, Object application) {
+    private ChannelSubscription(Channel channel, String source, Object application, Holds place) {
+        this.place = place;
         this.application = application;
         this.channel = channel;
         this.source = source;
@@ -56,8 +60,10 @@ public final class ChannelSubscription implements SubscriberSocket {
                     + (STALLED_BYTES_MAX >> 20) + " MiB that were sent to them; close the readers that are not used");
         }
         Subscription asked = subscribers.admit(read, given.flag("progress") || read.object() != null);
+        Holds place = new Holds(request.share());
+        place.take(Resource.SUBSCRIPTIONS, 1);
         ChannelSubscription socket =
-                new ChannelSubscription(exchange.handOver(), exchange.source(), request.application());
+                new ChannelSubscription(exchange.handOver(), exchange.source(), request.application(), place);
         subscribers.subscribe(asked, socket,
                 new Frames.Binary(socket, log, Frames.TIMED_PROTOCOL), Long.MAX_VALUE, subscriber -> {
                     socket.channel.listen(() -> socket.onNews(subscriber));
@@ -119,6 +125,7 @@ public final class ChannelSubscription implements SubscriberSocket {
 
     @Override
     public void close(int code, String reason) {
+        place.close();
         channel.close(code, reason);
     }
 }

@@ -18,6 +18,7 @@ import io.synod.node.reading.subscription.EndingWebSocket;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.node.sharing.Resource;
 import io.synod.protocol.LogId;
 import io.synod.submission.concurrent.ByteBudget;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class Connections implements AutoCloseable {
 
     /** A connection takes about 200 kB while it is idle. */
     private static final int CONNECTIONS_MAX = 1_024;
+    private static final long RELAYED_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** What the handshake of a connection has shown. Each call within the connection counts as showing it again. */
@@ -51,7 +53,7 @@ public final class Connections implements AutoCloseable {
     private final Supplier<CallServer> calls;
     private final Executor threads;
     private final long silenceNanosMax;
-    private final ByteBudget relayed = new ByteBudget(BufferSizes.ofThisHeap().of(32L << 20));
+    private final ByteBudget relayed = new ByteBudget(RELAYED_BYTES_MAX);
     private final Set<ApplicationConnection> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
@@ -63,6 +65,8 @@ public final class Connections implements AutoCloseable {
         this.node = node;
         this.calls = calls;
         this.threads = threads;
+        node.sharing().pool(Resource.CONNECTIONS).setLimit(CONNECTIONS_MAX, open::size);
+        node.sharing().pool(Resource.RELAYED_BYTES).setLimit(RELAYED_BYTES_MAX, relayed::taken);
         this.silenceNanosMax = Subscribers.silenceNanosMax(node.core().description().properties());
     }
 
@@ -87,6 +91,7 @@ public final class Connections implements AutoCloseable {
             throw ProblemException.unavailable(ProblemType.OVERLOADED,
                     places + " applications are connected to this learner, and no more are taken");
         }
+        request.take(Resource.CONNECTIONS, 1);
         return new Handshake(request.caller(), exchange.requestHeader("Authorization"), exchange.source(),
                 exchange.host());
     }
@@ -135,7 +140,7 @@ public final class Connections implements AutoCloseable {
 
     SessionChannel sessionOf(Channel channel, @Nullable Caller caller) {
         return new SessionChannel(channel, Rights.of(caller), node.learner(),
-                node.core().description().valueBytesMax(), relayed, threads);
+                node.core().description().valueBytesMax(), relayed, threads, node.sharing().shareOf(caller));
     }
 
     LearnerHeartbeat heartbeat() {

@@ -13,6 +13,9 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.node.sharing.Pool;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Share;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
@@ -45,6 +48,8 @@ final class SessionChannel implements RelayedBlock.Gate {
     private final int valueBytesMax;
     private final ByteBudget budget;
     private final Executor threads;
+    private final Share share;
+    private final Pool.Hold room;
 
     /** The bytes that this channel has taken from the budget, which all sessions of the learner share. */
     private final AtomicLong takenBytes = new AtomicLong();
@@ -52,9 +57,14 @@ final class SessionChannel implements RelayedBlock.Gate {
     private final AtomicInteger news = new AtomicInteger(1);
     private @Nullable ByteBuffer held;
     private long claim;
+    /** Whether the gate may wait for a look at the log's tables, and whether it has had to leave one out. */
+    private boolean mayLook;
+    private boolean lacksLook;
 
     SessionChannel(Channel channel, Rights rights, LearnerPart learner, int valueBytesMax, ByteBudget budget,
-            Executor threads) {
+            Executor threads, Share share) {
+        this.share = share;
+        this.room = share.open(Resource.RELAYED_BYTES);
         this.channel = channel;
         this.rights = rights;
         this.learner = learner;
@@ -85,6 +95,7 @@ final class SessionChannel implements RelayedBlock.Gate {
             }
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             free(Long.MAX_VALUE);
+            room.close();
             onEnd.accept(e);
             if (claim != 0) {
                 threads.execute(this::release);
@@ -109,16 +120,15 @@ final class SessionChannel implements RelayedBlock.Gate {
     /** Returns false, and has changed nothing, if the call would have to wait but may not. */
     private boolean submit(ByteBuffer message, boolean mayWait) throws IOException, InterruptedException {
         int bytes = message.remaining();
-        if (mayWait) {
-            budget.take(bytes);
-        } else if (!budget.tryTake(bytes)) {
+        if (!takeRoom(bytes, mayWait)) {
             return false;
         }
-        takenBytes.addAndGet(bytes);
+        mayLook = mayWait;
+        lacksLook = false;
         RelayedBlock block = check(Bytes.wrap(message.array(), message.arrayOffset(), bytes), mayWait);
         if (block != null && mayWait) {
             learner.relays().submit(claim, block);
-        } else if (block == null || !learner.relays().offer(claim, block)) {
+        } else if (block == null || lacksLook || !learner.relays().offer(claim, block)) {
             free(bytes);
             return false;
         }
@@ -146,6 +156,22 @@ final class SessionChannel implements RelayedBlock.Gate {
         return originals.isEmpty() ? block : RelayedBlock.read(entries, valueBytesMax, this, originals);
     }
 
+    private boolean takeRoom(int bytes, boolean mayWait) throws IOException, InterruptedException {
+        if (mayWait) {
+            if (!room.awaitRoom(bytes, channel::isOpen)) {
+                throw new IOException("the channel has ended while its values waited for room");
+            }
+            budget.take(bytes);
+        } else if (!room.tryTakeRoom(bytes)) {
+            return false;
+        } else if (!budget.tryTake(bytes)) {
+            room.give(bytes);
+            return false;
+        }
+        takenBytes.addAndGet(bytes);
+        return true;
+    }
+
     private void release() {
         try {
             learner.relays().release(claim);
@@ -155,6 +181,7 @@ final class SessionChannel implements RelayedBlock.Gate {
     }
 
     private void free(long bytes) {
+        room.give(bytes);
         budget.give(Math.min(bytes, takenBytes.getAndUpdate(taken -> taken - Math.min(bytes, taken))));
     }
 
@@ -197,6 +224,11 @@ final class SessionChannel implements RelayedBlock.Gate {
     public @Nullable String whyDenied(Bytes value, boolean hasKey) {
         try {
             rights.requireValue(value, hasKey);
+            if (mayLook) {
+                share.admitValue(value, hasKey);
+            } else {
+                lacksLook |= share.needsLook(value, hasKey);
+            }
             return null;
         } catch (ProblemException e) {
             return String.valueOf(e.getMessage());

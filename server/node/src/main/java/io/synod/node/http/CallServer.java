@@ -8,6 +8,8 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.schema.RecordJson;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Sharing;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -28,20 +30,30 @@ public final class CallServer {
 
     private static final Logger log = Logger.of(CallServer.class);
     private static final int TOO_MANY_REQUESTS = 429;
+    /** Estimates of the memory that a servlet container takes for an open request, and for an idle WebSocket. */
+    private static final int REQUEST_HEAP_BYTES = 120_000;
+    private static final int WEB_SOCKET_HEAP_BYTES = 50_000;
     private static final String WEB_SOCKET_VERSION = "13";
     private static final Pattern UPGRADE = Pattern.compile("(^|,)\\s*[Uu]pgrade\\s*(,|$)");
 
     private final CallTable table;
     private final KnownNames names;
     private final Guard guard;
+    private final Sharing sharing;
     private final Map<Call, Handler> handlers = new HashMap<>();
     private final AuditTrail audit = new AuditTrail(System::nanoTime);
+
+    /** Makes a server whose callers take nothing from a node's pools. */
+    public CallServer(CallTable table, Guard guard, List<Binding> bindings) {
+        this(table, guard, bindings, new Sharing());
+    }
 
     /**
      * @param bindings the calls that have a handler here. Other requests are {@linkplain Exchange#passOn passed on}
      * @throws IllegalArgumentException if a call has two handlers, or is not in the table
      */
-    public CallServer(CallTable table, Guard guard, List<Binding> bindings) {
+    public CallServer(CallTable table, Guard guard, List<Binding> bindings, Sharing sharing) {
+        this.sharing = sharing;
         this.table = table;
         this.names = new KnownNames(table.calls());
         this.guard = guard;
@@ -78,7 +90,7 @@ public final class CallServer {
     public void serve(Exchange exchange) throws IOException {
         long begunNanos = System.nanoTime();
         Call call = table.find(exchange.method(), exchange.path());
-        Request request = new Request(exchange, call, names);
+        Request request = new Request(exchange, call, names, sharing);
         protect(exchange);
         try {
             guard.requireOwnSite(request);
@@ -87,10 +99,12 @@ public final class CallServer {
                 return;
             }
             guard.requireRight(request);
+            takeConnection(request);
             if (call == null || !call.boundsOwnBody()) {
                 requireSmallBody(request);
             }
         } catch (ProblemException e) {
+            request.holds().close();
             refuseAndAudit(request, e);
             return;
         }
@@ -99,6 +113,7 @@ public final class CallServer {
             answer(request);
             status = exchange.status();
         } finally {
+            request.holds().close();
             if (call == null ? !Call.reads(exchange.method()) : call.isAudited()) {
                 audit.call(told(request), request.audited(), status,
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
@@ -111,7 +126,7 @@ public final class CallServer {
     /** Answers a request that the server could not read. */
     public void refuse(Exchange exchange, ProblemException refusal) throws IOException {
         protect(exchange);
-        refuseAndAudit(new Request(exchange, null, names), refusal);
+        refuseAndAudit(new Request(exchange, null, names, sharing), refusal);
     }
 
     /** Tells browsers what not to do with the answer. */
@@ -122,6 +137,25 @@ public final class CallServer {
         exchange.setHeader("X-Frame-Options", "DENY");
         exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
         exchange.setHeader("Cache-Control", "no-store");
+    }
+
+    private static void takeConnection(Request request) {
+        if (request.caller() == null || !request.exchange().hasOwnConnection()) {
+            return;
+        }
+        Call call = request.call();
+        boolean isWebSocket = call != null && call.frames() != null;
+        if (!isWebSocket) {
+            closeIfCrowded(request);
+        }
+        request.take(Resource.HTTP_CONNECTIONS, 1);
+        request.take(Resource.CONNECTION_BYTES, isWebSocket ? WEB_SOCKET_HEAP_BYTES : REQUEST_HEAP_BYTES);
+    }
+
+    private static void closeIfCrowded(Request request) {
+        if (!request.share().mayKeepAlive()) {
+            request.exchange().setHeader("Connection", "close");
+        }
     }
 
     private static void requireSmallBody(Request request) {
@@ -232,6 +266,7 @@ public final class CallServer {
     }
 
     private static void write(Request request, ProblemException refusal) throws IOException {
+        closeIfCrowded(request);
         if (refusal.status() == TOO_MANY_REQUESTS) {
             request.exchange().setHeader("Retry-After", "1");
         }

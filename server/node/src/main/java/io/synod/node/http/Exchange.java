@@ -34,6 +34,11 @@ public interface Exchange extends PeerExchange {
         return 0;
     }
 
+    /** Returns false for a call within a connection by URL. */
+    default boolean hasOwnConnection() {
+        return true;
+    }
+
     /** Returns the name by which the request calls this host, without a port. */
     String host();
 

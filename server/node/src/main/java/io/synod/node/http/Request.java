@@ -6,6 +6,10 @@ import io.synod.node.access.Rights;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.schema.RecordJson;
+import io.synod.node.sharing.Holds;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Share;
+import io.synod.node.sharing.Sharing;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -46,6 +50,8 @@ public final class Request {
     private final Exchange exchange;
     private final @Nullable Call call;
     private final KnownNames names;
+    private final Sharing sharing;
+    private @Nullable Holds holds;
     private @Nullable Caller caller;
     private @Nullable Map<String, String[]> query;
     private @Nullable InputStream body;
@@ -53,7 +59,8 @@ public final class Request {
     private boolean bodyBrokeOff;
     private @Nullable String audited;
 
-    Request(Exchange exchange, @Nullable Call call, KnownNames names) {
+    Request(Exchange exchange, @Nullable Call call, KnownNames names, Sharing sharing) {
+        this.sharing = sharing;
         this.exchange = exchange;
         this.call = call;
         this.names = names;
@@ -86,6 +93,30 @@ public final class Request {
     /** Returns what the caller may read and write. */
     public Rights rights() {
         return Rights.of(caller);
+    }
+
+    /** Returns the caller's way to what all callers share. */
+    public Share share() {
+        return sharing.shareOf(caller);
+    }
+
+    /** Returns what the request holds. The server gives it back when the handler has returned. */
+    public Holds holds() {
+        if (holds == null) {
+            holds = new Holds(share());
+        }
+        return holds;
+    }
+
+    /** Takes some of a resource until the request or its WebSocket ends, or refuses the request. */
+    public void take(Resource resource, long amount) {
+        try {
+            holds().take(resource, amount);
+        } catch (ProblemException e) {
+            // Clients know the status 503 from a handshake that finds no place, and then try another node.
+            throw call == null || call.frames() == null ? e
+                    : ProblemException.unavailable(e.type(), String.valueOf(e.getMessage()));
+        }
     }
 
     void madeBy(@Nullable Caller known) {

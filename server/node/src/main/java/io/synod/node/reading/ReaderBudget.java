@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import io.synod.answer.ProblemType;
 import io.synod.node.access.Caller;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.sharing.Pool;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,6 +52,10 @@ public final class ReaderBudget {
         long bufferBytes;
     }
 
+    private record Token(String name) {}
+
+    private final long bytesMax;
+    private volatile @Nullable Pool pool;
     private final long waitNanos;
     /** New readers leave so much free, since the buffers of idle readers could otherwise stop all reads for good. */
     private final long spareBytes;
@@ -64,6 +69,7 @@ public final class ReaderBudget {
 
     /** @param wait how long {@link Hold#reserve} waits at most */
     public ReaderBudget(long bytesMax, Duration wait) {
+        this.bytesMax = bytesMax;
         this.freeBytes = bytesMax;
         this.spareBytes = bytesMax / 32;
         this.waitNanos = wait.toNanos();
@@ -81,7 +87,21 @@ public final class ReaderBudget {
 
     /** Returns what tells a caller's application from others: its token's name, or else where it calls from. */
     public static Object applicationOf(@Nullable Caller caller, Object origin) {
-        return caller == null ? origin : "token " + caller.name();
+        return caller == null ? origin : new Token(caller.name());
+    }
+
+    /** Shows the use and the refusals of this budget in a pool, which decides nothing here. */
+    public void reportTo(Pool shown) {
+        pool = shown;
+        shown.setLimit(bytesMax, this::usedBytes);
+    }
+
+    private synchronized long usedBytes() {
+        return bytesMax - freeBytes;
+    }
+
+    private synchronized long bytesOf(Account account) {
+        return account.bytes + account.bufferBytes;
     }
 
     /** Returns the hold of a new reader, which has no bytes yet. Equal arguments stand for one application. */
@@ -126,7 +146,9 @@ public final class ReaderBudget {
             }
             if (account.isRefused || !awaitTurn()) {
                 account.isRefused = true;
-                throw ProblemException.overloaded(REFUSAL);
+                Pool shown = pool;
+                throw ProblemException.overloaded(shown != null && application instanceof Token token
+                        ? REFUSAL + "; " + shown.refuse(token.name(), bytesOf(account)) : REFUSAL);
             }
             return true;
         }

@@ -16,6 +16,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
+import io.synod.node.sharing.Sharing;
 import io.synod.node.status.NodeViews;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
@@ -59,6 +60,7 @@ public final class NodeReport {
     private final PeerDirectory peers;
     private final NodeViews views;
     private final KeyFollower keys;
+    private final Sharing sharing;
     private final @Nullable LearnerPart learner;
     private final Supplier<List<String>> clientServices;
 
@@ -75,6 +77,7 @@ public final class NodeReport {
         this.peers = transport.peers();
         this.views = server.views();
         this.keys = core.keys();
+        this.sharing = server.sharing();
     }
 
     public NodeDescriptor describe() {
@@ -88,7 +91,8 @@ public final class NodeReport {
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
-                recent == null ? null : recent.summary(), learner == null ? null : learner.repairCalls().status());
+                recent == null ? null : recent.summary(), learner == null ? null : learner.repairCalls().status(),
+                sharing.describe());
     }
 
     private NodeInfo nodeInfo() {

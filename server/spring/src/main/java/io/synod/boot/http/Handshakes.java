@@ -4,11 +4,15 @@ import io.synod.node.http.Binding;
 import io.synod.node.http.Call;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.sharing.Share;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.web.socket.WebSocketHandler;
+import org.springframework.web.socket.WebSocketSession;
 import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
 import org.springframework.web.socket.server.HandshakeInterceptor;
 
@@ -30,6 +34,7 @@ public final class Handshakes implements HandshakeInterceptor {
         Map<String, Object> admit(Request request);
     }
 
+    private static final String SHARE = "synod.share";
     private static final ScopedValue<Map<String, Object>> ADMITTED = ScopedValue.newInstance();
 
     private Handshakes() {}
@@ -37,15 +42,26 @@ public final class Handshakes implements HandshakeInterceptor {
     /** Registers a WebSocket at the path of its call. */
     public static void register(WebSocketHandlerRegistry registry, Call call, WebSocketHandler handler) {
         // The guard has checked the origin.
-        registry.addHandler(handler, call.path()).addInterceptors(new Handshakes()).setAllowedOrigins("*");
+        registry.addHandler(new HoldingHandler(handler), call.path()).addInterceptors(new Handshakes())
+                .setAllowedOrigins("*");
     }
 
     /** Makes the handler of a call that is {@linkplain #register registered}. */
     public static Binding bind(Call call, Admission admission) {
-        return new Binding(call, request -> ScopedValue.where(ADMITTED, admission.admit(request)).call(() -> {
-            request.passOn();
-            return true;
-        }));
+        return new Binding(call, request -> {
+            Map<String, Object> attributes = new HashMap<>(admission.admit(request));
+            attributes.put(SHARE, request.share());
+            attributes.put(HoldingHandler.HOLDS, request.holds());
+            var _ = ScopedValue.where(ADMITTED, attributes).call(() -> {
+                request.passOn();
+                return true;
+            });
+        });
+    }
+
+    /** Returns the share of the caller who opened a WebSocket. */
+    public static Share shareOf(WebSocketSession socket) {
+        return (Share) Objects.requireNonNull(socket.getAttributes().get(SHARE));
     }
 
     @Override

@@ -9,12 +9,15 @@ import io.synod.boot.endpoint.LocalCalls;
 import io.synod.cluster.http.RenewableTls;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.PropertyValues;
+import io.synod.node.ServerNode;
 import io.synod.node.api.NodeApi;
 import io.synod.node.http.Binding;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.CallTable;
 import io.synod.node.http.Guard;
 import io.synod.node.part.HttpTokens;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Sharing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -96,14 +99,28 @@ public class HttpConfiguration {
     }
 
     @Bean
+    OpenConnections openConnections() {
+        return new OpenConnections();
+    }
+
+    @Bean
+    Sharing sharing(ServerNode node, OpenConnections connections, Environment environment) {
+        int max = environment.getProperty("server.tomcat.max-connections", Integer.class, -1);
+        if (max > 0) {
+            node.sharing().pool(Resource.HTTP_CONNECTIONS).setLimit(max, connections::count);
+        }
+        return node.sharing();
+    }
+
+    @Bean
     CallServer callServer(CallTable table, Guard guard, LocalCalls calls, ExposedEndpoints endpoints,
-            ObjectProvider<HealthEndpoint> health, Environment environment) {
+            ObjectProvider<HealthEndpoint> health, Environment environment, Sharing sharing) {
         List<Binding> bindings = new ArrayList<>(endpoints.restrict(calls.bindings()));
         if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT) {
             health.ifAvailable(
                     endpoint -> bindings.add(new Binding(NodeApi.HEALTH_GROUP, new MainPortProbes(endpoint))));
         }
-        return new CallServer(table, guard, bindings);
+        return new CallServer(table, guard, bindings, sharing);
     }
 
     @Bean

@@ -71,6 +71,7 @@ public sealed interface PostedWrite {
         Bytes labeled = labels.attachTo(Bytes.wrap(body));
         Rights rights = request.rights();
         rights.requireValue(labeled, key != null);
+        request.share().admitValue(labeled, key != null);
         return new Value(labeled, !labels.isEmpty(), key == null ? null : rights.keyFor(key, labeled));
     }
 
@@ -81,6 +82,7 @@ public sealed interface PostedWrite {
         AtomicAppend append = asked.toAppend(key != null);
         Rights rights = request.rights();
         rights.requireAppend(append);
+        request.share().admitAppend(append);
         return new Append(append, log, key == null ? null : rights.keyFor(key, append));
     }
 

@@ -17,6 +17,7 @@ import io.synod.node.part.NodeDescription;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.report.NodeReport;
+import io.synod.node.sharing.Resource;
 import io.synod.protocol.NodeType;
 import io.synod.runtime.thread.PeriodicTask;
 import io.synod.runtime.thread.Threads;
@@ -102,6 +103,8 @@ public final class HttpPort implements AutoCloseable {
 
     /** Begins to answer the calls of a table, which is asked for when the first call comes. */
     public void serve(ServerNode node, Subscribers subscribers, Supplier<CallTable> table) {
+        subscribers.setLimits(node.sharing());
+        node.sharing().pool(Resource.HTTP_CONNECTIONS).setLimit(CONNECTIONS_MAX, connections::size);
         // The table and the JSON library take long to load, and the start of the node should not wait for them.
         Supplier<CallServer> server = new Supplier<>() {
             private @Nullable CallServer made;
@@ -127,7 +130,7 @@ public final class HttpPort implements AutoCloseable {
         own.add(new Binding(ConnectionApi.WEB_SOCKET, request -> ServerWebSocket.serve(request, byUrl)));
         ServedNode served = new ServedNode(node, new NodeReport(node, List::of), guard.tickets(), subscribers);
         return new CallServer(table, guard, table.bind(served, own).stream()
-                .filter(binding -> binding.call().whyNotEmbedded() == null).toList());
+                .filter(binding -> binding.call().whyNotEmbedded() == null).toList(), node.sharing());
     }
 
     /** A subscriber gets a thread of the kind that has served its call, so subscribers count against the bound too. */

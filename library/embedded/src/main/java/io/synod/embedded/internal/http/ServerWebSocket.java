@@ -14,6 +14,7 @@ import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.Subscription;
 import io.synod.node.reading.subscription.SubscriptionEnd;
+import io.synod.node.sharing.Resource;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,6 +63,7 @@ final class ServerWebSocket implements SubscriberSocket {
             throws IOException, InterruptedException {
         SocketExchange exchange = (SocketExchange) request.exchange();
         Subscription subscription = subscribers.admit(request.query(), exchange::setHeader);
+        request.take(Resource.SUBSCRIPTIONS, 1);
         String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
                 .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
         ServerWebSocket socket = upgrade(request, protocol);

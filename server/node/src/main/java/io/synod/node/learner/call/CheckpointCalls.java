@@ -39,7 +39,7 @@ public final class CheckpointCalls {
     private static final long CLOSE_SECONDS_MAX = 5;
 
     /** Each upload occupies one of a service's 16 HTTP workers. */
-    private static final int WRITERS_MAX = 6;
+    public static final int WRITERS_MAX = 6;
 
     /** @param isNew false if it has taken the place of another at the same instance */
     public record Stored(Checkpoint checkpoint, boolean isNew) {}

@@ -5,6 +5,7 @@ import io.synod.answer.LogSummary;
 import io.synod.cluster.RetentionLimits;
 import io.synod.health.ConsumerHealth;
 import io.synod.learner.state.LogRetention;
+import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -39,7 +40,7 @@ public final class LogSummaries {
     private static final int REST_FACTOR = 10;
 
     /** A summary, and all the consumers that it was made of. */
-    public record Recent(LogSummary summary, List<ConsumerStatus> consumers) {}
+    public record Recent(LogSummary summary, List<ConsumerStatus> consumers, int objectCount) {}
 
     private final Consumers consumers;
     private final FailureMessages messages;
@@ -73,7 +74,8 @@ public final class LogSummaries {
         // The messages are added only now, since a count may be older than an erasure.
         Recent last = recent;
         return last == null ? null
-                : new Recent(last.summary.with(messages.shown(last.summary.consumers(), any -> true)), last.consumers);
+                : new Recent(last.summary.with(messages.shown(last.summary.consumers(), any -> true)), last.consumers,
+                        last.objectCount);
     }
 
     private synchronized @Nullable ScheduledThread startIfDue() {
@@ -110,7 +112,8 @@ public final class LogSummaries {
                     onDisk == null ? null : onDisk.extent().keptBytes(),
                     view == null || !view.log().isInLog() ? null : text(view.cluster().toLimits()),
                     view == null ? null : text(view.overruled()), hasStreams,
-                    all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all);
+                    all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all,
+                    consumers.ask(LogState::objectCount));
         } catch (InterruptedException | RuntimeException e) {
             // The learner's own health says what has failed.
             logger.debug("The consumers were not counted: {}", e.toString());

@@ -11,6 +11,8 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReaderBudget;
+import io.synod.node.sharing.Resource;
+import io.synod.node.sharing.Sharing;
 import io.synod.read.ReadRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +53,12 @@ public final class Subscribers implements AutoCloseable {
         this.log = log;
         this.watch = watch;
         this.max = max;
+    }
+
+    /** Tells the node's pools of the places and the memory for readers. */
+    public void setLimits(Sharing sharing) {
+        sharing.pool(Resource.SUBSCRIPTIONS).setLimit(max, places::get);
+        budget.reportTo(sharing.pool(Resource.READER_BYTES));
     }
 
     public LogWatch watch() {

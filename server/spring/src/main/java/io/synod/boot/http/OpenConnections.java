@@ -1,0 +1,29 @@
+package io.synod.boot.http;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.catalina.connector.Connector;
+import org.apache.coyote.AbstractProtocol;
+import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
+
+/** Counts Tomcat's connections, including the idle ones. Thread-safe. */
+final class OpenConnections implements TomcatConnectorCustomizer {
+
+    private final List<AbstractProtocol<?>> ports = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void customize(Connector connector) {
+        if (connector.getProtocolHandler() instanceof AbstractProtocol<?> port) {
+            ports.add(port);
+        }
+    }
+
+    /** Each port has the limit to itself, so the fullest one counts. */
+    long count() {
+        long most = 0;
+        for (AbstractProtocol<?> port : ports) {
+            most = Math.max(most, port.getConnectionCount());
+        }
+        return most;
+    }
+}

@@ -1,0 +1,249 @@
+package io.synod.system.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.Append;
+import io.synod.Codec;
+import io.synod.Log;
+import io.synod.LogConsumer;
+import io.synod.Position;
+import io.synod.Synod;
+import io.synod.cluster.key.HttpToken;
+import io.synod.lock.Lease;
+import io.synod.lock.Locks;
+import io.synod.protocol.entry.ObjectLayout;
+import io.synod.system.support.Await;
+import io.synod.system.support.Http;
+import io.synod.system.support.ProcessCluster;
+import io.synod.system.support.Tags;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * One token leaks each shared resource until it is refused, and another team goes on. The cluster is one replica with
+ * the default heap, so that team cannot escape to another.
+ */
+@Tag(Tags.SECURITY)
+@Isolated("the leaks keep both cores busy")
+@SuppressWarnings("NullAway.Init") // the test sets the fields first
+class LeakingTokenIT {
+
+    private static final String REPLICA = "replica-0";
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final String LINES = "Accept: application/x-ndjson\r\n";
+    private static final String MEGABYTE = "Content-Length: 1000000\r\n";
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final BlockingQueue<String> consumed = new LinkedBlockingQueue<>();
+    private ProcessCluster cluster;
+    private int port;
+    private Log<String> orders;
+    private Lease lease;
+
+    private interface Step {
+        void take(int number) throws Exception;
+    }
+
+    @Test
+    void anotherTeamGoesOnWhileOneTokenLeaksEachResource(@TempDir Path home) throws Exception {
+        try (http; ProcessCluster started = ProcessCluster.up(home, "--replicas", "1", "--tokens")) {
+            cluster = started;
+            port = cluster.httpPort(REPLICA);
+            addTeam("games");
+            addTeam("shop");
+            try (Synod shop = connect("shop");
+                    Locks locks = new Locks(shop, "shop-locks");
+                    LogConsumer<String> mail = shop.log(Codec.TEXT).consumer("shop-mail").streams("shop-orders")) {
+                orders = shop.log(Codec.TEXT);
+                lease = locks.acquire("leader");
+                Thread.ofPlatform().daemon().start(() -> mail.forEach(entry -> consumed.add(entry.value())));
+                leakParkedValues();
+                leakConsumersAndSubscriptions();
+                leakObjects();
+                leakConnections();
+                leakMemory();
+            }
+            assertThat(cluster.synod().run("status").requireOk().out()).contains("A token has used up its share.",
+                    "'games' was refused");
+            assertThat(cluster.log(REPLICA)).contains("the token of games holds").doesNotContain("token of shop",
+                    "OutOfMemoryError");
+        }
+    }
+
+    private void leakParkedValues() throws Exception {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (int i = 0; i < 32; i++) {
+                String named = "{'name':'games-parks-" + i + "',";
+                String owned = named + "'epoch':"
+                        + call("games", "/api/consumers/claim", named + "'owner':'a'}").json().path("epoch");
+                threads.execute(() -> IntStream.range(0, 400)
+                        .forEach(at -> call("games", "/api/consumers/park", owned + ",'position':'1:" + at + "'}")));
+            }
+        }
+        assertThat(metric("refused_total", "parked_values")).isPositive();
+        assertShopGoesOn();
+    }
+
+    private void leakConsumersAndSubscriptions() throws Exception {
+        try (Synod games = connect("games")) {
+            Log<String> log = games.log(Codec.TEXT);
+            Position first = log.append(Append.of("first").to("games-small")).join();
+            for (int i = 0; i < 16; i++) {
+                log.append(Append.of("x".repeat(900_000)).to("games-large")).join();
+            }
+            leak("consumers", 100, i -> {
+                var made = log.append(Append.<String>empty().moving("games-" + i, null, first));
+                if (i % 100 == 99) {
+                    var _ = made.exceptionally(_ -> first).join();
+                }
+            });
+            leak("subscriptions", 50, _ -> log.stream("games-small").followAll().poll(Duration.ofMillis(50)));
+        }
+    }
+
+    /** Sends only the beginning of each definition, since the test's heap has no room for so many copies. */
+    private void leakObjects() throws Exception {
+        try (LeakedSockets sockets = sockets()) {
+            leak("objects", 1, frame -> {
+                // A frame takes its time, and the leak must not run far ahead of the replica.
+                Thread.sleep(200);
+                ByteBuffer values = ByteBuffer.allocate(1 << 18).put((byte) 1).putLong(1);
+                for (int i = 0; i < 2_500; i++) {
+                    byte[] head = ObjectLayout.head("games-" + frame + "-" + i, true);
+                    values.putInt(head.length + 19).put(head).putLong(1).putLong(-1).put(new byte[] {2, '#', 2});
+                }
+                LeakedSockets.sendFrame(sockets.upgrade("/ws/submit"), values.flip(), true);
+            });
+        }
+    }
+
+    private void leakConnections() throws Exception {
+        try (LeakedSockets sockets = sockets()) {
+            for (int i = 0; i < 8_300; i++) {
+                sockets.call("GET /api/erasures/latest", "");
+            }
+            assertShopGoesOn();
+        }
+        try (LeakedSockets sockets = sockets()) {
+            leak("connections", 100, _ -> sockets.upgrade("/ws/connect"));
+        }
+        try (LeakedSockets sockets = sockets()) {
+            leak("submit_sockets", 100, _ -> sockets.upgrade("/ws/submit"));
+        }
+        try (LeakedSockets sockets = sockets()) {
+            leak("connection_bytes", 200, _ -> sockets.upgrade("/ws/values?stream=games-idle"));
+        }
+        try (LeakedSockets sockets = sockets()) {
+            leak("connection_bytes", 100, _ -> sockets.begin("GET /api/values?stream=games-idle&wait=60000", ""));
+            call("shop", "/api/values?stream=shop-orders", "").requireStatus(200);
+        }
+        // A page notices that its client has left only when it has a value to send.
+        cluster.synod().run("submit", "-s", "games-idle", "wake").requireOk();
+    }
+
+    /** Holds all that takes memory at the same time. */
+    private void leakMemory() throws Exception {
+        try (LeakedSockets sockets = sockets()) {
+            long last = call("games", "/api/position", "").json().path("instance").asLong();
+            leak("uploads", 1,
+                    i -> sockets.begin("PUT /api/checkpoints/" + last + "?name=synod-object/games-" + i, MEGABYTE));
+            leak("body_bytes", 5, _ -> sockets.begin("POST /api/values?stream=games-1", MEGABYTE).getOutputStream()
+                    .write(new byte[990_000]));
+            leak("frame_bytes", 5, _ -> leakFrame(sockets.upgrade("/ws/submit")));
+            leak("reader_bytes", 10, _ -> sockets.call("GET /api/values?stream=games-large", LINES));
+            leak("connection_bytes", 100, _ -> sockets.upgrade("/ws/connect"));
+        }
+    }
+
+    private static void leakFrame(Socket socket) throws IOException {
+        try {
+            LeakedSockets.sendFrame(socket, ByteBuffer.allocate(1_000_000), false);
+        } catch (SocketException _) {
+            // The replica closes a WebSocket whose frame it refuses.
+        }
+    }
+
+    /** Leaks until the token is refused the resource, and then tries the other team. */
+    private void leak(String resource, int stepsALook, Step step) throws Exception {
+        double before = metric("refused_total", resource);
+        for (int look = 0; metric("refused_total", resource) == before; look++) {
+            assertThat(look).as("looks without a refusal of %s", resource).isLessThan(100);
+            for (int i = 0; i < stepsALook; i++) {
+                step.take(look * stepsALook + i);
+            }
+        }
+        assertShopGoesOn();
+        assertThat(metric("used", resource)).as(resource).isLessThan(metric("limit", resource));
+    }
+
+    /** What the team has open goes on, and it can also open more of everything. */
+    private void assertShopGoesOn() throws InterruptedException {
+        String name = "shop-" + System.nanoTime();
+        orders.append(Append.of(name).to("shop-orders")).join();
+        assertThat(consumed.poll(SOON.toSeconds(), TimeUnit.SECONDS)).isEqualTo(name);
+        call("shop", "/api/values?stream=" + name, "posted").requireStatus(201);
+        call("shop", "/api/consumers/reset", "{'name':'" + name + "','from':'latest'}").requireStatus(200);
+        try (Synod another = connect("shop"); Locks locks = new Locks(another, name)) {
+            assertThat(another.log(Codec.TEXT).stream(name).followAll().poll(SOON)).isNotNull();
+            assertThat(locks.tryAcquire("new", SOON)).isNotNull();
+        }
+        assertThat(lease.isHeld()).isTrue();
+    }
+
+    private LeakedSockets sockets() {
+        Await.until("the former leak is given back", SOON, () -> metric("used", "connection_bytes") < 1e6);
+        return new LeakedSockets(port, secretOf("games"));
+    }
+
+    private double metric(String name, String resource) {
+        String meter = "paxos_shared_" + name;
+        String line = call("shop", "/actuator/prometheus?includedNames=" + meter.replace("_total", ""), "").text()
+                .lines().filter(one -> one.startsWith(meter) && one.contains('"' + resource + '"')).findFirst()
+                .orElseThrow();
+        assertThat(line).doesNotContain("games");
+        return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
+    }
+
+    private Http.Answer call(String team, String target, String body) {
+        return Http.call(http, HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target)).timeout(SOON)
+                .header("Authorization", "Bearer " + secretOf(team))
+                .method(body.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .build());
+    }
+
+    private Synod connect(String team) {
+        return Synod.connect("synod://" + secretOf(team) + "@127.0.0.1:" + port);
+    }
+
+    private static String secretOf(String team) {
+        return team + "-".repeat(HttpToken.CHARS_MIN);
+    }
+
+    private void addTeam(String team) throws IOException {
+        Files.writeString(cluster.synod().data().resolve("keys/http/tokens"),
+                team + ":submitter:" + HexFormat.of().formatHex(HttpToken.hashOf(secretOf(team)))
+                        + " write:stream:T- write:consumer:T- write:object:T-\n".replace("T", team),
+                StandardOpenOption.APPEND);
+        Await.until("the token counts", SOON, () -> call(team, "/api/position", "").status() == 200);
+    }
+}
