@@ -75,6 +75,7 @@ class SharedDoorsTests {
     }
 
     private static void check(Resource resource, List<Integer> ports, Door door) throws Exception {
+        assertThat(sharing.pools()).contains(sharing.pool(resource));
         for (int port : ports) {
             long refused = sharing.pool(resource).refused();
             try (Pool.Hold _ = useUp(resource)) {

@@ -4,15 +4,21 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.AbstractProtocol;
-import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 
 /** Counts Tomcat's connections, including the idle ones. Thread-safe. */
-final class OpenConnections implements TomcatConnectorCustomizer {
+final class OpenConnections implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
     private final List<AbstractProtocol<?>> ports = new CopyOnWriteArrayList<>();
 
+    /** A replica with a second port has its own factory, to which Spring Boot gives no customizers of connectors. */
     @Override
-    public void customize(Connector connector) {
+    public void customize(TomcatServletWebServerFactory factory) {
+        factory.addConnectorCustomizers(this::add);
+    }
+
+    private void add(Connector connector) {
         if (connector.getProtocolHandler() instanceof AbstractProtocol<?> port) {
             ports.add(port);
         }

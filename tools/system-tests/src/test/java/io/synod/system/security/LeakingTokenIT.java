@@ -77,10 +77,10 @@ class LeakingTokenIT {
                 orders = shop.log(Codec.TEXT);
                 lease = locks.acquire("leader");
                 Thread.ofPlatform().daemon().start(() -> mail.forEach(entry -> consumed.add(entry.value())));
+                leakConnections();
                 leakParkedValues();
                 leakConsumersAndSubscriptions();
                 leakObjects();
-                leakConnections();
                 leakMemory();
             }
             assertThat(cluster.synod().run("status").requireOk().out()).contains("A token has used up its share.",
@@ -138,10 +138,12 @@ class LeakingTokenIT {
     }
 
     private void leakConnections() throws Exception {
+        assertThat(metric("used", "http_connections")).as("idle connections count").isGreaterThan(1);
         try (LeakedSockets sockets = sockets()) {
             for (int i = 0; i < 8_300; i++) {
-                sockets.call("GET /api/erasures/latest", "");
+                sockets.call("GET /peer/extent", "");
             }
+            assertThat(metric("used", "http_connections")).isLessThan(4_200);
             assertShopGoesOn();
         }
         try (LeakedSockets sockets = sockets()) {
