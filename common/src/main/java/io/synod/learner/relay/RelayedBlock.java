@@ -14,6 +14,7 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.KeyOriginal;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,7 +75,7 @@ public final class RelayedBlock {
      * of that session, and fit into one submit.
      */
     public static @Nullable RelayedBlock read(Bytes received, int valueBytesMax, Gate gate) {
-        return read(received, valueBytesMax, gate, Map.of());
+        return read(received, valueBytesMax, gate, Collections.emptyMap());
     }
 
     /** Reads entries again, after the learner has found some of their {@link #keys} on its disk. */

@@ -5,6 +5,7 @@ import io.synod.protocol.LogId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public record KeyFindings(LogId log, State state, Map<Digest, KeyOriginal> origi
     }
 
     public static KeyFindings none(LogId log, State why) {
-        return new KeyFindings(log, why, Map.of());
+        return new KeyFindings(log, why, Collections.emptyMap());
     }
 
     public static byte[] question(List<Digest> keys) {
