@@ -4,7 +4,8 @@ import io.synod.protocol.LogId;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Describes a checkpoint, which holds an application's bytes and the log's state at the same instance.
+ * Describes a checkpoint, which holds an application's bytes and, unless it is bare (rule O7), the log's state at the
+ * same instance.
  *
  * @param name tells apart the checkpoints of several applications; empty for a checkpoint without a name
  * @param instance the last instance that the checkpoint includes

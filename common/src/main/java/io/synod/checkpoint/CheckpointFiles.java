@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A file holds, with sizes in bytes: format 4, instance 8, log 8, time 8, the state's length 4 and bytes
  * ({@link LearnerSnapshot}), a CRC-32C of all preceding bytes 8; then the application's bytes, their number 8, and a
- * CRC-32C of all preceding bytes 8.
+ * CRC-32C of all preceding bytes 8. In a bare checkpoint (rule O7), the state's length is 0.
  */
 public final class CheckpointFiles {
 

@@ -50,6 +50,9 @@ public record Levels(int lowest, int highest) {
     /** From this level on, a consumer can have an owner. */
     public static final int OWNERSHIP = RETENTION;
 
+    /** From this level on, the checkpoints of replicated objects are bare: they lack the log's state (rule O7). */
+    public static final int BARE_CHECKPOINTS = 6;
+
     /**
      * The highest level that is spoken to and by clients. Higher levels add bytes only among members, so raising the
      * level beyond this one locks out no application (rule M26).
@@ -57,12 +60,12 @@ public record Levels(int lowest, int highest) {
     public static final int OF_CLIENTS = BOUND;
 
     /** The levels that this build speaks. */
-    public static final Levels OWN = new Levels(OLDEST, RETENTION);
+    public static final Levels OWN = new Levels(OLDEST, BARE_CHECKPOINTS);
 
     public Levels {
-        if (lowest < OLDEST || highest < lowest || highest > RETENTION) {
-            throw new IllegalArgumentException("levels must be between " + OLDEST + " and " + RETENTION + ", not "
-                    + lowest + " to " + highest);
+        if (lowest < OLDEST || highest < lowest || highest > BARE_CHECKPOINTS) {
+            throw new IllegalArgumentException("levels must be between " + OLDEST + " and " + BARE_CHECKPOINTS
+                    + ", not " + lowest + " to " + highest);
         }
     }
 

@@ -43,6 +43,16 @@ public final class LearnerSnapshot implements LearnerOutput {
         this.length = Math.toIntExact(parts.stream().mapToLong(Bytes::length).sum());
     }
 
+    /** Returns what a bare checkpoint has in place of a snapshot: the instance and the log, and no state. */
+    public static LearnerSnapshot bare(long instance, LogId logId) {
+        return new LearnerSnapshot(instance, logId, Bytes.EMPTY);
+    }
+
+    /** Returns whether there is no state, so that no learner can continue from here. */
+    public boolean isBare() {
+        return length == 0;
+    }
+
     public long instance() {
         return instance;
     }

@@ -45,7 +45,7 @@ public record ProtocolLevels(int present, int next, long start) {
 
     /** Returns how many marks follow the genesis entry. Each mark raises the level at which the log begins by one. */
     private static int levelMarks(Bytes first) {
-        EntryReader reader = new EntryReader(first, Levels.LEVEL_MARKS);
+        EntryReader reader = new EntryReader(first, Levels.OWN.highest());
         int marks = 0;
         if (reader.next() instanceof LogEntry.Genesis) {
             while (reader.next() instanceof LogEntry.LevelMark) {

@@ -105,11 +105,7 @@ public final class Leadership {
 
     /** Returns the first batch of a log. The batch holds the genesis entry, which sets the log's limits on sessions. */
     private Bytes genesis() {
-        EntryWriter writer = new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits()));
-        for (int marked = Levels.OLDEST; marked < level; marked++) {
-            writer.levelMark();
-        }
-        return writer.take();
+        return new EntryWriter(64).genesis(new LogEntry.Genesis(settings.sessionLimits())).levelMarks(level).take();
     }
 
     /** Sets the protocol level, which determines the kinds of entries that the leader proposes. */

@@ -120,12 +120,17 @@ public final class EntryReader {
                     level >= Levels.RETENTION ? LogEntry.RetentionChange.of(Bytes.read(in, length)) : null;
             case EntryLayout.KIND_TIMESTAMP ->
                     length == Long.BYTES && level >= Levels.TIMESTAMPS ? new LogEntry.Timestamp(in.getLong()) : null;
-            case EntryLayout.KIND_LEVEL_MARK ->
-                    length == 0 && level >= Levels.LEVEL_MARKS ? new LogEntry.LevelMark() : null;
+            case EntryLayout.KIND_LEVEL_MARK -> levelMark(length);
             case EntryLayout.KIND_ENVELOPE, EntryLayout.KIND_KEYED_ENVELOPE -> envelope(kind, length);
             case EntryLayout.KIND_OTHER_SESSIONS -> otherSessions(length);
             default -> null;
         };
+    }
+
+    private @Nullable LogEntry levelMark(int length) {
+        boolean isKnown = length == 0 ? level >= Levels.LEVEL_MARKS
+                : length == Integer.BYTES && level >= Levels.BARE_CHECKPOINTS && in.getInt() <= level;
+        return isKnown ? new LogEntry.LevelMark() : null;
     }
 
     private @Nullable LogEntry genesis() {

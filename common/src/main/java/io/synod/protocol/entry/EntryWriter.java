@@ -1,6 +1,7 @@
 package io.synod.protocol.entry;
 
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
@@ -63,6 +64,22 @@ public final class EntryWriter {
     /** Adds a {@link LogEntry.LevelMark}. Such marks follow the genesis entry. */
     public EntryWriter levelMark() {
         header(EntryLayout.KIND_LEVEL_MARK, 0);
+        return this;
+    }
+
+    /**
+     * Adds the marks of a log that is formed at a level. The library of 0.5.0 refuses to catch up once it has counted
+     * marks beyond level 5. So those marks have their level as a body, and it takes them for the batch's end.
+     */
+    public EntryWriter levelMarks(int level) {
+        for (int marked = Levels.LEVEL_MARKS; marked <= level; marked++) {
+            if (marked < Levels.BARE_CHECKPOINTS) {
+                levelMark();
+            } else {
+                header(EntryLayout.KIND_LEVEL_MARK, Integer.BYTES);
+                putInt(marked);
+            }
+        }
         return this;
     }
 

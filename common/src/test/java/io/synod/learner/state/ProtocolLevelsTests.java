@@ -9,7 +9,10 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.SessionLimits;
+import io.synod.protocol.entry.EntryReader;
 import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.Envelopes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Membership;
 import java.util.List;
@@ -67,6 +70,23 @@ class ProtocolLevelsTests {
             applyThrough(after, LOG.size());
             assertThat(malformed(before) + malformed(after)).as("after instance %d", instance).isEqualTo(2);
         }
+    }
+
+    @Test
+    void m26AReaderOfLevel5CountsNoMarkBeyondItsLevel() {
+        Bytes first = new EntryWriter(16).genesis(new LogEntry.Genesis(SessionLimits.DEFAULT))
+                .levelMarks(Levels.OWN.highest()).take();
+        LogState state = LogState.empty();
+        state.apply(1, first.checksum(), first);
+        assertThat(state.level()).isEqualTo(Levels.OWN.highest());
+        assertThat(malformed(state)).isZero();
+
+        EntryReader released = new EntryReader(Envelopes.withoutValues(first), Levels.RETENTION);
+        int counted = Levels.OLDEST;
+        for (LogEntry entry = released.next(); entry != null; entry = released.next()) {
+            counted += entry instanceof LogEntry.LevelMark ? 1 : 0;
+        }
+        assertThat(counted).isEqualTo(Levels.RETENTION);
     }
 
     @Test

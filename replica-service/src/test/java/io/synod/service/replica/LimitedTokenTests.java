@@ -63,7 +63,7 @@ class LimitedTokenTests {
             "transferCheckpoint", "readRetention", "readStored", "transferErasures", "transferOrigins", "transferState",
             "findKeys",
             "readEnvelopes", "transferFailures", "readHolding", "transferRecords", "scrub", "repair", "repairFile",
-            "renewLeases", "listConsumerNames");
+            "renewLeases", "listConsumerNames", "transferTail");
 
     @TempDir
     private static Path directory;

@@ -104,6 +104,27 @@ class CheckpointCopiesTests {
         }
     }
 
+    @Test
+    void o7ObjectsAreStoredAndCopiedWithoutTheLogsState(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory,
+                Map.of(NodeType.ACCEPTOR, 1, NodeType.PROPOSER, 1, NodeType.LEARNER, 2))) {
+            cluster.refuse("/peer/snapshot", 503);
+            byte[] bytes = ObjectLayout.checkpointOf(new byte[16]);
+            int objects = 10;
+            for (int object = 0; object < objects; object++) {
+                String name = (object == 0 ? ObjectLayout.SKIPS : ObjectLayout.SNAPSHOTS) + object;
+                var _ = cluster.node(ORIGIN).learner().checkpointCalls().put(name, nextInstance(cluster), null,
+                        _ -> new ByteArrayInputStream(bytes));
+            }
+            for (String node : List.of(ORIGIN, COPIER)) {
+                Path folder = directory.resolve(node + "/learner/checkpoints");
+                until(() -> CheckpointFiles.in(folder).size() == objects);
+                assertThat(CheckpointFiles.in(folder)).allSatisfy(file -> assertThat(file).hasSize(bytes.length + 56L));
+                assertThat(cluster.node(node).learner().states().newest()).as("the state for clients").isNotEmpty();
+            }
+        }
+    }
+
     private static long nextInstance(InProcessCluster cluster) throws InterruptedException {
         cluster.submit(1);
         var _ = cluster.read(ORIGIN);

@@ -56,6 +56,11 @@ final class PeerApi {
                     .parameter(text(QUERY, "name", "The name of the checkpoint"))
                     .handledBy(served -> request -> server(served).checkpoint(request.number("instance"),
                             request.text("name"), request.exchange())),
+            call("GET", "/peer/tail", "transferTail", "The values of an object after its checkpoint").sealed()
+                    .parameter(text(QUERY, "name", "The name of the checkpoint").required())
+                    .parameter(number(QUERY, "after", "The instance of the checkpoint").required())
+                    .handledBy(served -> request -> server(served).tail(request.text("name"), request.number("after"),
+                            request.exchange())),
             call("GET", "/peer/retention", "readRetention", "The limits that a new learner may take").sealed()
                     .handledBy(served -> request -> server(served).retention(request.exchange())),
             call("GET", "/peer/stored", "readStored", "The instance up to which the log is on the disk").sealed()

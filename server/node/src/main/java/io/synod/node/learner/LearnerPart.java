@@ -311,7 +311,7 @@ public final class LearnerPart implements RolePart {
                 configuration.checkpointsKept(), () -> log().logId(),
                 () -> store().freeBytes() - configuration.freeBytesMin(), scheduler()::currentTimeMillis,
                 configuration.continuation());
-        opened.followLevel(() -> host.memberships().get().newest().level() >= Levels.BOUND);
+        opened.followLevel(() -> host.memberships().get().newest().level());
         return new Checkpoints(opened);
     }
 

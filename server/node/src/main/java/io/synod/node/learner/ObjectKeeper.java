@@ -117,7 +117,9 @@ final class ObjectKeeper implements AutoCloseable {
             tails.add(delivered.batch(), delivered.runs());
         }
         CheckpointStore kept = Objects.requireNonNull(checkpoints.store());
-        LearnerSnapshot state = new PositionStates(log, store, kept).at(tails.last());
+        LearnerSnapshot state = kept.needsState(bases.getFirst().name())
+                ? new PositionStates(log, store, kept).at(tails.last())
+                : LearnerSnapshot.bare(tails.last(), log.logId());
         for (ObjectTails.Tail tail : tails.tails()) {
             if (!closed) {
                 kept.append(tail, state);

@@ -221,7 +221,7 @@ public final class ErasureCheck {
     }
 
     private void lacksIn(Host host, long through, LearnerSnapshot snapshot, String where) {
-        if (snapshot.instance() <= through) {
+        if (snapshot.instance() <= through && !snapshot.isBare()) {
             lacksForbidden(host, where, through, snapshot.instance(), LogState.of(snapshot).bufferedValues().stream()
                     .flatMap(block -> ErasedForms.copiesIn(block).stream()).toList());
         }

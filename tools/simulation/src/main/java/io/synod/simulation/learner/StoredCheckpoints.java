@@ -3,6 +3,7 @@ package io.synod.simulation.learner;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
+import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.LearnerPart;
@@ -102,8 +103,8 @@ public final class StoredCheckpoints {
         Path file = disk.directory().resolve(BackupLayout.CHECKPOINTS)
                 .resolve(CheckpointFiles.fileName(added.name(), added.instance()));
         around.erasureCheck().written(host, file);
-        around.faults().erasures.checkpoints +=
-                BufferedValues.areErasedIn(LearnerDisk.read(() -> CheckpointFiles.head(file)).state()) ? 1 : 0;
+        LearnerSnapshot state = LearnerDisk.read(() -> CheckpointFiles.head(file)).state();
+        around.faults().erasures.checkpoints += !state.isBare() && BufferedValues.areErasedIn(state) ? 1 : 0;
     }
 
     Map<String, Long> usableSnapshots() {

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An application stores what it has made of the log up to an instance, and begins there again later, with the log after
- * it. The learner stores its own state at that instance beside it. Applications tell their checkpoints apart by a name,
- * which may be empty. A refused call throws {@link ProblemException}. Thread-safe.
+ * it. The learner stores its own state at that instance beside it, except for a replicated object (rule O7).
+ * Applications tell their checkpoints apart by a name, which may be empty. A refused call throws
+ * {@link ProblemException}. Thread-safe.
  */
 public final class CheckpointCalls {
 
@@ -116,7 +117,7 @@ public final class CheckpointCalls {
         }
         try {
             target.requireKept(name, instance);
-            LearnerSnapshot state = state(target, instance);
+            LearnerSnapshot state = state(target, name, instance);
             Checkpoint replaced = target.at(name, instance);
             return new Stored(target.put(name, state, source.open(replaced)), replaced == null);
         } catch (CheckpointRefusedException e) {
@@ -172,10 +173,16 @@ public final class CheckpointCalls {
         }
     }
 
-    private LearnerSnapshot state(CheckpointStore target, long instance) throws IOException {
+    private LearnerSnapshot state(CheckpointStore target, String name, long instance) throws IOException {
         if (instance > log.last()) {
             throw ProblemException.conflict(ProblemType.NOT_DELIVERED,
                     "instance " + instance + " is not delivered here yet; the last is " + log.last());
+        }
+        if (!target.needsState(name)) {
+            if (instance + 1 < log.first() && target.at(name, instance) == null) {
+                throw ProblemException.gone("the log after instance " + instance + " is not retained any more");
+            }
+            return LearnerSnapshot.bare(instance, log.logId());
         }
         try {
             return new PositionStates(log, store, target).at(instance);

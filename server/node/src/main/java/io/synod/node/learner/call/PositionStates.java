@@ -45,7 +45,9 @@ public final class PositionStates {
         Checkpoint checkpoint = checkpoints == null ? null : checkpoints.atOrBelow(instance);
         if (checkpoints != null && checkpoint != null
                 && (snapshot == null || snapshot.instance() < checkpoint.instance())) {
-            snapshot = checkpoints.state(checkpoint);
+            // The checkpoint may have been replaced just now.
+            LearnerSnapshot nearer = checkpoints.state(checkpoint);
+            snapshot = nearer.isBare() ? snapshot : nearer;
         }
         LogState state = snapshot == null ? LogState.empty() : LogState.of(snapshot);
         while (state.position() < instance) {

@@ -9,6 +9,7 @@ import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException.Reason;
 import io.synod.node.policy.retention.ObjectTails;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
@@ -31,10 +32,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +73,10 @@ public final class CheckpointStore {
     private final AtomicLong forming = new AtomicLong(System.nanoTime());
     private volatile CheckpointCatalog<Checkpoint> catalog;
     private volatile CheckpointNotes notes;
-    private volatile BooleanSupplier allowsErasures = () -> false;
+    private volatile IntSupplier level = () -> Levels.OLDEST;
+
+    /** The checkpoints whose files have the log's state. */
+    private final Set<Checkpoint> withState = ConcurrentHashMap.newKeySet();
 
     /** The checkpoints whose states are known to have no bytes of a stream's value. */
     private final Set<Checkpoint> withoutValues = ConcurrentHashMap.newKeySet();
@@ -119,7 +124,9 @@ public final class CheckpointStore {
 
     private void load(Path file, List<Entry<Checkpoint>> found) throws IOException {
         try {
-            found.add(CheckpointFiles.head(file).entry());
+            CheckpointFiles.Head head = CheckpointFiles.head(file);
+            found.add(head.entry());
+            noteState(head.entry().contents(), head.state());
         } catch (IOException e) {
             FileName named = CheckpointFiles.parseFileName(file.getFileName().toString());
             if (named == null || !LostCheckpoints.isDamage(e)) {
@@ -142,15 +149,50 @@ public final class CheckpointStore {
     }
 
     /**
-     * Tells the store whether the log is at a level that has erasures. From then on, the values of streams that wait
+     * Tells the store the cluster's protocol level. Once that level has erasures, the values of streams that wait
      * for their turn are erased in the state of each new checkpoint (rule E3). A checkpoint needs only their places.
      */
-    public void followLevel(BooleanSupplier hasErasures) {
-        allowsErasures = hasErasures;
+    public void followLevel(IntSupplier spoken) {
+        level = spoken;
     }
 
     /**
-     * Erases those values in the checkpoints that were stored with them. Only one thread at a time may call this.
+     * Returns whether new checkpoints of a name hold the log's state (rule O7). That state may have a million times the
+     * size of an object, but version 0.5.0 needs it in every checkpoint.
+     */
+    public boolean needsState(String name) {
+        return level.getAsInt() < Levels.BARE_CHECKPOINTS || !ObjectLayout.isCheckpointOfObject(name);
+    }
+
+    /** Returns whether a checkpoint has the log's state, and will keep it. */
+    public boolean hasState(Checkpoint checkpoint) {
+        return needsState(checkpoint.name()) && withState.contains(checkpoint) && !lostLists.contains(checkpoint);
+    }
+
+    /** Returns whether a checkpoint was stored without the log's state, or has dropped it. */
+    public boolean isBare(Checkpoint checkpoint) {
+        return !withState.contains(checkpoint) && !lostLists.contains(checkpoint);
+    }
+
+    private void noteState(Checkpoint checkpoint, LearnerSnapshot state) {
+        if (state.isBare()) {
+            withState.remove(checkpoint);
+        } else {
+            withState.add(checkpoint);
+        }
+    }
+
+    /** Returns a state without what a checkpoint of a name need not keep; null if it keeps all of that state. */
+    private @Nullable LearnerSnapshot reduce(String name, LearnerSnapshot state) {
+        if (state.isBare()) {
+            return null;
+        }
+        return needsState(name) ? BufferedValues.erase(state, any -> true)
+                : LearnerSnapshot.bare(state.instance(), state.logId());
+    }
+
+    /**
+     * Erases waiting values in the checkpoints that were stored with them. Only one thread at a time may call this.
      *
      * @throws IOException if a checkpoint cannot be rewritten
      */
@@ -160,7 +202,7 @@ public final class CheckpointStore {
         for (Checkpoint checkpoint : stored) {
             try {
                 if (!withoutValues.contains(checkpoint)) {
-                    eraseBuffered(checkpoint);
+                    reduceStored(checkpoint);
                     withoutValues.add(checkpoint);
                 }
             } catch (NoSuchFileException | CheckpointFiles.DamagedException e) {
@@ -172,16 +214,16 @@ public final class CheckpointStore {
         }
     }
 
-    private void eraseBuffered(Checkpoint checkpoint) throws IOException {
-        LearnerSnapshot erased = BufferedValues.erase(state(checkpoint), any -> true);
-        if (erased == null) {
+    private void reduceStored(Checkpoint checkpoint) throws IOException {
+        LearnerSnapshot reduced = reduce(checkpoint.name(), state(checkpoint));
+        if (reduced == null) {
             return;
         }
         Path file = directory.resolve("forming-" + forming.incrementAndGet());
         try {
-            requireRoom(erased.length() + checkpoint.bytes());
+            requireRoom(reduced.length() + checkpoint.bytes());
             // The application's bytes stay the same, so the checkpoint keeps its time and with it its entity tag.
-            var unused = CheckpointFiles.write(file, erased, checkpoint.timeMillis(), out -> {
+            var unused = CheckpointFiles.write(file, reduced, checkpoint.timeMillis(), out -> {
                 writeTo(checkpoint, out);
                 return checkpoint.bytes();
             });
@@ -189,6 +231,7 @@ public final class CheckpointStore {
                 requireNoInterrupt();
                 if (isInUse(checkpoint)) {
                     StoreFiles.move(file, file(checkpoint.name(), checkpoint.instance()));
+                    noteState(checkpoint, reduced);
                 }
             }
         } finally {
@@ -236,14 +279,16 @@ public final class CheckpointStore {
             PushbackInputStream in = new PushbackInputStream(application, ObjectLayout.START_BYTES);
             byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
             in.unread(start);
-            LearnerSnapshot erased = allowsErasures.getAsBoolean() ? BufferedValues.erase(state, any -> true) : null;
+            LearnerSnapshot reduced = level.getAsInt() >= Levels.BOUND ? reduce(name, state) : null;
+            LearnerSnapshot kept = reduced == null ? state : reduced;
             long time = isCopy && timeMillis > 0 ? timeMillis
                     : Math.max(wallMillis.getAsLong(), notes.lastDeletionMillis(name) + 1);
-            Checkpoint stored = write(file, name, erased == null ? state : erased, time, in);
+            Checkpoint stored = write(file, name, kept, time, in);
             synchronized (this) {
                 if (isCopy) {
                     noteCopy(stored, timeMillis);
                 }
+                noteState(stored, kept);
                 place(file, CheckpointFiles.entry(stored, start));
             }
             return stored;
@@ -256,7 +301,7 @@ public final class CheckpointStore {
      * Stores the next checkpoint of an object. Does nothing if a newer checkpoint has taken the place of the tail's
      * base meanwhile.
      *
-     * @param state the log's state at the last instance that the tail includes
+     * @param state the log's state at the last instance that the tail includes; may be bare
      * @throws IOException if the base is damaged, or the new checkpoint cannot be written
      */
     public void append(ObjectTails.Tail tail, LearnerSnapshot state) throws IOException {
@@ -351,7 +396,9 @@ public final class CheckpointStore {
         for (Entry<Checkpoint> gone : added.dropped()) {
             Files.deleteIfExists(file(gone.name(), gone.instance()));
         }
-        lostLists.retainAll(stored().toList());
+        Set<Checkpoint> remaining = stored().collect(Collectors.toSet());
+        lostLists.retainAll(remaining);
+        withState.retainAll(remaining);
         lost.forget(one -> one.name().equals(stored.name()) && one.instance() <= stored.instance());
     }
 
@@ -458,9 +505,9 @@ public final class CheckpointStore {
         }
     }
 
-    /** The newest readable checkpoint of any name at or below an instance; null if there is none. */
+    /** The newest checkpoint of any name at or below an instance that {@link #hasState}; null if there is none. */
     public @Nullable Checkpoint atOrBelow(long instance) {
-        return ofLog().filter(checkpoint -> checkpoint.instance() <= instance && !lostLists.contains(checkpoint))
+        return ofLog().filter(checkpoint -> checkpoint.instance() <= instance && hasState(checkpoint))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
     }
@@ -486,7 +533,7 @@ public final class CheckpointStore {
     }
 
     /**
-     * Returns the log's state at a checkpoint.
+     * Returns the log's state at a checkpoint, which may be {@linkplain LearnerSnapshot#isBare bare}.
      *
      * @throws NoSuchFileException if the checkpoint no longer exists
      * @throws IOException if the checkpoint cannot be read, or is damaged
@@ -505,15 +552,30 @@ public final class CheckpointStore {
         return damagedFiles.get();
     }
 
-    /** Reads a whole checkpoint, sets it aside if it is damaged, and returns how many bytes that has read. */
+    /**
+     * Reads a whole checkpoint, sets it aside if it is damaged, and returns how many bytes that has read. A state from
+     * before an upgrade goes now if it is no longer needed, since an idle object never replaces its checkpoints.
+     */
     public long check(Checkpoint checkpoint) throws IOException {
         Path file = file(checkpoint.name(), checkpoint.instance());
         try {
             CheckpointFiles.requireReadable(file);
-            return Files.size(file);
+            long read = Files.size(file);
+            if (withState.contains(checkpoint) && !needsState(checkpoint.name())) {
+                dropState(checkpoint);
+            }
+            return read;
         } catch (IOException e) {
             setAsideIfDamaged(checkpoint);
             return checkpoint.bytes();
+        }
+    }
+
+    private void dropState(Checkpoint checkpoint) {
+        try {
+            reduceStored(checkpoint);
+        } catch (IOException e) {
+            logger.info("The checkpoint {} keeps the log's state until the next scrub: {}", checkpoint, e.toString());
         }
     }
 

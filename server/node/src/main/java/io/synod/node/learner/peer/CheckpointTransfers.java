@@ -8,6 +8,7 @@ import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.node.policy.retention.ObjectBase;
 import io.synod.node.policy.retention.ObjectTails;
 import io.synod.protocol.LogId;
+import io.synod.protocol.entry.ObjectLayout;
 import java.io.IOException;
 import java.util.List;
 
@@ -25,8 +26,12 @@ public final class CheckpointTransfers {
 
     /** Copies a checkpoint. */
     public void copy(PeerSource peer, LogId log, Offer offer) throws IOException, InterruptedException {
-        LearnerSnapshot state = peer.snapshot(offer.instance());
+        LearnerSnapshot state = target.needsState(offer.name()) ? peer.snapshot(offer.instance())
+                : LearnerSnapshot.bare(offer.instance(), log);
         PeerSource.requireLog(log, state.logId());
+        if (state.isBare() && !ObjectLayout.isCheckpointOfObject(offer.name())) {
+            throw new IOException("it no longer has the log's state at instance " + offer.instance());
+        }
         peer.checkpoint(log, offer, bytes -> target.putCopy(offer.name(), state, offer.timeMillis(), bytes));
     }
 
@@ -36,9 +41,20 @@ public final class CheckpointTransfers {
         if (base == null) {
             throw new IOException("the checkpoint that was to be extended is gone");
         }
-        ObjectTails tails = new ObjectTails(List.of(new ObjectBase(name, base.instance())));
+        ObjectBase named = new ObjectBase(name, base.instance());
+        if (target.hasState(base)) {
+            replay(peer, log, named, target.state(base));
+        } else {
+            PeerTail given = peer.tail(log, named);
+            target.append(given.tail(), LearnerSnapshot.bare(given.last(), log));
+        }
+    }
+
+    private void replay(PeerSource peer, LogId log, ObjectBase base, LearnerSnapshot atBase)
+            throws IOException, InterruptedException {
+        ObjectTails tails = new ObjectTails(List.of(base));
         // Only the table of sessions tells which of a batch's values are delivered.
-        LogState state = LogState.of(target.state(base));
+        LogState state = LogState.of(atBase);
         long count = peer.log(base.instance() + 1, (theirs, first, batches) -> {
             PeerSource.requireLog(log, theirs);
             batches.forEach(batch -> tails.add(batch, state.apply(tails.last() + 1, batch)));

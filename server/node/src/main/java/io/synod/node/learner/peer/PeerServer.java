@@ -20,6 +20,7 @@ import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.policy.catchup.PeerOffers;
 import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
+import io.synod.node.policy.retention.ObjectBase;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * gives an application's bytes. {@code GET /peer/retention} gives the limits that a new learner may take.
  * {@code GET /peer/stored} says how much of the log is on the disk. {@code GET /peer/erasures?after=&through=} gives a
  * part of the record of erasures. {@code GET /peer/holding} gives a {@link HeldLog}, and
- * {@code GET /peer/records?first=&last=&bytes=} a {@link LogPart}.
+ * {@code GET /peer/records?first=&last=&bytes=} a {@link LogPart}. {@code GET /peer/tail?name=&after=} gives a
+ * {@link PeerTail}.
  *
  * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
  * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
@@ -173,7 +176,7 @@ public final class PeerServer {
     public void snapshots(PeerExchange exchange) throws IOException {
         List<Long> stored = store.snapshots();
         List<Long> offered = new ArrayList<>();
-        for (long instance : offers().snapshots(stored)) {
+        for (long instance : beginnings().snapshots(stored)) {
             if (stored.contains(instance) || isWhole(find(instance))) {
                 offered.add(instance);
             }
@@ -187,7 +190,7 @@ public final class PeerServer {
 
     /** The state of a checkpoint may lack the bytes of values that are delivered later (rule E3). */
     private static boolean isWhole(@Nullable LearnerSnapshot ofCheckpoint) {
-        return ofCheckpoint != null && !BufferedValues.areErasedIn(ofCheckpoint);
+        return ofCheckpoint != null && !ofCheckpoint.isBare() && !BufferedValues.areErasedIn(ofCheckpoint);
     }
 
     /**
@@ -199,7 +202,7 @@ public final class PeerServer {
         CheckpointStore stored = checkpoints.store();
         List<CheckpointDeletion> deletions = withTimes && stored != null ? stored.deletions() : List.of();
         list(Stream.concat(
-                offers().checkpoints(givenUpThrough).stream()
+                offers(any -> true).checkpoints(givenUpThrough).stream()
                         .map(one -> line(one.instance(), one.name()) + (withTimes ? " " + one.timeMillis() : "")),
                 deletions.stream()
                         .map(one -> line(one.instance(), one.name()) + " " + one.timeMillis() + " " + DELETED + " "
@@ -262,6 +265,14 @@ public final class PeerServer {
         writeChecked(() -> log.part(new InstanceRanges.Range(first, last), bytesMax).toBytes(), exchange);
     }
 
+    /** Writes an object's values after its checkpoint as a {@link PeerTail}; nothing if the log ends there. */
+    public void tail(String name, long after, PeerExchange exchange) throws IOException {
+        writeChecked(() -> {
+            Delivered first = first(after + 1);
+            return first == null ? new byte[0] : PeerTail.gather(new ObjectBase(name, after), first, log).toBytes();
+        }, exchange);
+    }
+
     private void writeChecked(Supplier<byte[]> made, PeerExchange exchange) throws IOException {
         enter();
         try {
@@ -296,9 +307,15 @@ public final class PeerServer {
         }
     }
 
-    private PeerOffers offers() {
+    /** A learner may begin after a bare checkpoint, since it then fetches the object's values in between. */
+    private PeerOffers beginnings() {
+        CheckpointStore stored = checkpoints.store();
+        return offers(one -> stored != null && stored.hasState(one));
+    }
+
+    private PeerOffers offers(Predicate<Checkpoint> counts) {
         return new PeerOffers(log.first(), store.damage(),
-                checkpoints.newestOfEach().stream().map(one -> new Offer(one.instance(), one.name(),
+                checkpoints.newestOfEach().stream().filter(counts).map(one -> new Offer(one.instance(), one.name(),
                         ObjectLayout.isCheckpointOfObject(one.name()) ? 0 : one.timeMillis())).toList());
     }
 
@@ -330,7 +347,7 @@ public final class PeerServer {
      * on.
      */
     private @Nullable LearnerSnapshot beginning() throws IOException {
-        PeerOffers offers = offers();
+        PeerOffers offers = beginnings();
         Optional<Long> checkpoint = offers.beginning();
         if (checkpoint.isPresent()) {
             return find(checkpoint.get());
@@ -349,6 +366,11 @@ public final class PeerServer {
         if (stored != null && checkpoint != null && checkpoint.instance() == instance
                 && !store.snapshots().contains(instance)) {
             return stored.state(checkpoint);
+        }
+        if (stored != null && !store.snapshots().contains(instance)
+                && stored.all().stream().anyMatch(one -> one.instance() == instance && stored.isBare(one))) {
+            // After a recovery, a cluster may have bare checkpoints at a level at which learners ask for their states.
+            return LearnerSnapshot.bare(instance, log.logId());
         }
         try {
             LearnerSnapshot snapshot = store.snapshotAtOrBelow(instance);

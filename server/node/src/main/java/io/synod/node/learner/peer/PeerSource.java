@@ -11,6 +11,7 @@ import io.synod.node.learner.storage.ErasureLines;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
+import io.synod.node.policy.retention.ObjectBase;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
@@ -163,7 +164,7 @@ public final class PeerSource {
     }
 
     /**
-     * Takes a snapshot.
+     * Takes a snapshot. It is bare if the peer has only bare checkpoints at that instance.
      *
      * @param wanted the snapshot's instance; 0 lets the peer choose
      * @throws GoneException if the peer has no such snapshot
@@ -181,11 +182,15 @@ public final class PeerSource {
                 HttpURLConnection response = answer.response;
                 instance = number(response, PeerServer.INSTANCE, DECIMAL);
                 long length = number(response, PeerServer.LENGTH, DECIMAL);
-                if (length < 1 || length > LearnerSnapshot.STATE_BYTES_MAX || state != null && state.length != length) {
+                if (length < 0 || length > LearnerSnapshot.STATE_BYTES_MAX || state != null && state.length != length) {
                     throw new GoneException(peer + " has a snapshot of " + length + " bytes");
                 }
                 state = state == null ? new byte[(int) length] : state;
                 try (InputStream body = answer.body()) {
+                    // Only a read authenticates the headers, so an empty body is read too.
+                    if (length == 0 && body.read() >= 0) {
+                        throw new IOException(peer + " sent more of a snapshot than it announced");
+                    }
                     int read = body.read(state, taken, state.length - taken);
                     while (read > 0) {
                         taken += read;
@@ -214,7 +219,7 @@ public final class PeerSource {
      */
     LearnerSnapshot beginning(long listed) throws IOException, InterruptedException {
         LearnerSnapshot snapshot = snapshot(listed);
-        if (BufferedValues.areErasedIn(snapshot) && !snapshots().contains(snapshot.instance())) {
+        if (snapshot.isBare() || (BufferedValues.areErasedIn(snapshot) && !snapshots().contains(snapshot.instance()))) {
             throw new GoneException(peer + " has dropped its snapshot at instance " + snapshot.instance());
         }
         return snapshot;
@@ -346,6 +351,16 @@ public final class PeerSource {
         } catch (IllegalArgumentException e) {
             throw new IOException("its records cannot be understood: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns the values of an object after a checkpoint, as far as the peer gathers them for one answer.
+     *
+     * @throws IOException also if the peer has another log, or not the instance after the checkpoint
+     */
+    PeerTail tail(LogId log, ObjectBase base) throws IOException {
+        return PeerTail.of(base, checked(log, "/peer/tail?after=" + base.instance() + "&name="
+                + URLEncoder.encode(base.name(), StandardCharsets.UTF_8)));
     }
 
     private byte[] checked(LogId log, String path) throws IOException {

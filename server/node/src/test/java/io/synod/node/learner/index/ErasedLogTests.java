@@ -12,6 +12,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
@@ -182,7 +183,7 @@ class ErasedLogTests {
         Checkpoint early = store.put("early", state.snapshot(LOG), new ByteArrayInputStream(new byte[] {1, 2}));
         assertThat(files()).contains("secret");
         store.eraseBuffered();
-        store.followLevel(() -> true);
+        store.followLevel(() -> Levels.BOUND);
         Checkpoint late = store.put("late", state.snapshot(LOG), new ByteArrayInputStream(new byte[] {3}));
 
         assertThat(files()).doesNotContain("secret");

@@ -30,6 +30,7 @@ public final class BufferedExchange implements PeerExchange {
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
+            case "/peer/tail" -> server.tail(exchange.parameter("name"), exchange.number("after"), exchange);
             case "/peer/retention" -> server.retention(exchange);
             case "/peer/records" ->
                     server.records(exchange.number("first"), exchange.number("last"), exchange.number("bytes"),

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.checkpoint.Checkpoint;
+import io.synod.checkpoint.CheckpointFiles;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
@@ -32,9 +34,11 @@ import io.synod.runtime.thread.Scheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +48,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The peer has a snapshot of the object "seats" at instance 1, and the log after it. */
 @Timeout(60)
@@ -133,14 +139,17 @@ class CheckpointTransfersTests {
         transfers.copy(peer, LOG, OFFER);
         transfers.extend(peer, LOG, SEATS);
         Checkpoint newest = Objects.requireNonNull(own.newest(SEATS));
-        assertThat(own.state(newest)).isEqualTo(state.snapshot(LOG));
+        assertThat(own.state(newest))
+                .isEqualTo(own.needsState(SEATS) ? state.snapshot(LOG) : LearnerSnapshot.bare(log.last(), LOG));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         own.writeTo(newest, bytes);
         return ObjectLayout.read(bytes.toByteArray());
     }
 
-    @Test
-    void aSnapshotIsExtendedByTheDeliveredValuesOfItsObject() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {Levels.RETENTION, Levels.BARE_CHECKPOINTS})
+    void aSnapshotIsExtendedByTheDeliveredValuesOfItsObject(int level) throws Exception {
+        own.followLevel(() -> level);
         deliver(1, value("other", 0), value("seats", 1));
         deliver(2, value("seats", 1), value("seats", 2));
 
@@ -151,8 +160,10 @@ class CheckpointTransfersTests {
                 new ObjectLayout.Value(3, 0, 0, value("seats", 2)));
     }
 
-    @Test
-    void aDeletionInTheLogDropsTheStateAndWhatCameBeforeIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {Levels.RETENTION, Levels.BARE_CHECKPOINTS})
+    void aDeletionInTheLogDropsTheStateAndWhatCameBeforeIt(int level) throws Exception {
+        own.followLevel(() -> level);
         deliver(1, value("seats", 1), value("seats", -1, new byte[] {2, '#', 12}), value("seats", 2));
 
         ObjectLayout.Contents contents = extended();
@@ -161,8 +172,10 @@ class CheckpointTransfersTests {
         assertThat(contents.later()).containsExactly(new ObjectLayout.Value(2, 2, 0, value("seats", 2)));
     }
 
-    @Test
-    void nothingIsTakenFromAPeerThatHasChangedToAnotherLog() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {Levels.RETENTION, Levels.BARE_CHECKPOINTS})
+    void nothingIsTakenFromAPeerThatHasChangedToAnotherLog(int level) throws Exception {
+        own.followLevel(() -> level);
         transfers.copy(peer, LOG, OFFER);
         deliver(1, value("seats", 1));
         log.nameLog(new LogId(7));
@@ -170,6 +183,56 @@ class CheckpointTransfersTests {
         assertThatThrownBy(() -> transfers.copy(peer, LOG, OFFER)).hasMessageContaining("another log");
         assertThatThrownBy(() -> transfers.extend(peer, LOG, SEATS)).hasMessageContaining("another log");
         assertThat(own.all()).hasSize(1);
+    }
+
+    @Test
+    void o7ABareCheckpointIsNoBeginningAndStillSpreadsAtALowerLevel() throws Exception {
+        theirs.put(SEATS, LearnerSnapshot.bare(1, LOG), new ByteArrayInputStream(ObjectLayout.checkpointOf(SNAPSHOT)));
+        assertThat(peer.snapshots()).isEmpty();
+        assertThatThrownBy(() -> peer.beginning(1)).isInstanceOf(PeerSource.GoneException.class);
+
+        transfers.copy(peer, LOG, OFFER);
+        assertThatThrownBy(() -> transfers.extend(peer, LOG, SEATS)).hasMessageContaining("no instance after 1");
+        deliver(1, value("seats", 1));
+        transfers.extend(peer, LOG, SEATS);
+
+        assertThat(open("own").all()).map(Checkpoint::instance).containsExactly(1L, 2L);
+        assertThat(open("own").atOrBelow(2)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void o7AScrubOrAnErasureDropsTheStateOfAnObjectAfterTheUpgrade(boolean scrubs) throws Exception {
+        Checkpoint books = theirs.put("books", state.snapshot(LOG), new ByteArrayInputStream(SNAPSHOT));
+        Checkpoint seats = Objects.requireNonNull(theirs.newest(SEATS));
+        for (int level : List.of(Levels.RETENTION, Levels.BARE_CHECKPOINTS)) {
+            CheckpointStore store = open("theirs");
+            store.followLevel(() -> level);
+            if (scrubs) {
+                var _ = store.check(seats) + store.check(books);
+            } else {
+                store.eraseBuffered();
+            }
+            assertThat(store.state(seats).isBare()).isEqualTo(level == Levels.BARE_CHECKPOINTS);
+            assertThat(store.state(books)).isEqualTo(state.snapshot(LOG));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        theirs.writeTo(seats, bytes);
+        assertThat(bytes.toByteArray()).isEqualTo(ObjectLayout.checkpointOf(SNAPSHOT));
+        assertThat(open("theirs").all()).containsExactly(books, seats);
+    }
+
+    @Test
+    void o7TheFileOfVersion060Opens() throws Exception {
+        try (InputStream fixture = CheckpointTransfersTests.class.getResourceAsStream("/bare-0.6.0.checkpoint")) {
+            Files.copy(Objects.requireNonNull(fixture), directory.resolve("own/" + CheckpointFiles.fileName(SEATS, 1)));
+        }
+        CheckpointStore store = open("own");
+        Checkpoint seats = Objects.requireNonNull(store.at(SEATS, 1));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        store.writeTo(seats, bytes);
+        assertThat(ObjectLayout.read(bytes.toByteArray()).snapshot()).isEqualTo(SNAPSHOT);
+        assertThat(store.isBare(seats)).isTrue();
     }
 
     @Test

@@ -282,7 +282,7 @@ class PeerTransferTests {
     void e3ALaterSnapshotIsOfferedInPlaceOfACheckpointThatLacksAHeldValue(@TempDir Path directory) throws Exception {
         CheckpointStore kept =
                 new CheckpointStore(directory, 2, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> 1_000, null);
-        kept.followLevel(() -> true);
+        kept.followLevel(() -> Levels.BOUND);
         peerServer = peerServer(new Checkpoints(kept));
         LogState state = stateAt(FIRST);
         kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());
