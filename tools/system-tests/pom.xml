@@ -361,6 +361,26 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <!-- KeycloakIT unpacks and starts this server. -->
+              <execution>
+                <id>keycloak</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.keycloak</groupId>
+                      <artifactId>keycloak-quarkus-dist</artifactId>
+                      <version>26.5.6</version>
+                      <type>tar.gz</type>
+                    </artifactItem>
+                  </artifactItems>
+                  <stripVersion>true</stripVersion>
+                  <outputDirectory>${project.build.directory}/keycloak</outputDirectory>
+                </configuration>
+              </execution>
               <!-- GeneratedClientsIT runs the generator and its client in processes, off the tests' class path. -->
               <execution>
                 <id>openapi-generator</id>

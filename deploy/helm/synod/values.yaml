@@ -70,6 +70,17 @@ tls:
   # A secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. If it is set, HTTP uses TLS.
   secretName: ""
 
+# Accepts the JWTs of an OpenID provider (docs/providers.md). Its other settings go into properties.
+jwt:
+  issuer: ""
+  audience: synod
+  # A list of rights for each subject.
+  subjects: {}
+  # Fetches the keys from the API server, for the tokens of service accounts.
+  serviceAccounts: false
+  # The TCP ports that the network policies open for fetching the keys.
+  ports: [443, 6443, 8443]
+
 # Leads applications outside Kubernetes to /api and /ws. The console and the metrics stay inside.
 ingress:
   enabled: false

@@ -185,6 +185,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} gets {{ $value | humanize }} datagrams a second that its keys do not open: {{ $labels.reason }}"
 
+      - alert: SynodProviderKeysMissing
+        expr: paxos_security_jwt_keys_missing == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} accepts no JWT, because it lacks the keys of the OpenID provider"
+
+      - alert: SynodProviderUnreachable
+        expr: paxos_security_jwt_fetch_failing == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot fetch the keys of the OpenID provider"
+
       - alert: SynodKeysDiffer
         expr: max by (cluster) (paxos_security_key_id) - min by (cluster) (paxos_security_key_id) > 0
         for: 1h

@@ -491,6 +491,34 @@ tests:
           - exp_labels: {severity: "warning", instance: "acceptor-2", reason: "cluster"}
             exp_annotations: {summary: "acceptor-2 rejects 10 datagrams a second: cluster"}
 
+  - interval: 1m
+    input_series:
+      - series: 'paxos_security_jwt_keys_missing{instance="replica-0"}'
+        values: '1x10 0x10'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SynodProviderKeysMissing
+        exp_alerts:
+          - exp_labels: {severity: "critical", instance: "replica-0"}
+            exp_annotations: {summary: "replica-0 accepts no JWT, because it lacks the keys of the OpenID provider"}
+      - eval_time: 20m
+        alertname: SynodProviderKeysMissing
+        exp_alerts: []
+
+  - interval: 1m
+    input_series:
+      - series: 'paxos_security_jwt_fetch_failing{instance="replica-0"}'
+        values: '1x10 0x10'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SynodProviderUnreachable
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "replica-0"}
+            exp_annotations: {summary: "replica-0 cannot fetch the keys of the OpenID provider"}
+      - eval_time: 20m
+        alertname: SynodProviderUnreachable
+        exp_alerts: []
+
   # Two clusters, each with a key of its own.
   - interval: 1m
     input_series:

@@ -118,7 +118,7 @@ metadata:
     synod/cluster-domain: {{ quote $values.clusterDomain }}
 spec:
   {{- include "synod.podFields" $root | nindent 2 }}
-  automountServiceAccountToken: false
+  automountServiceAccountToken: {{ ($values.jwt).serviceAccounts | default false }}
   {{- if eq $role.role "client" }}
   terminationGracePeriodSeconds: 30
   {{- else }}
@@ -170,6 +170,19 @@ spec:
         - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
         - {name: SERVER_SSL_BUNDLE, value: server}
         - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
+        {{- end }}
+        {{- with ($values.jwt).issuer }}
+        - {name: PAXOS_SECURITY_JWT_ISSUER, value: {{ quote . }}}
+        - {name: PAXOS_SECURITY_JWT_AUDIENCE, value: {{ $values.jwt.audience | default "synod" | quote }}}
+        {{- end }}
+        {{- range $i, $subject := ($values.jwt).subjects | default dict | keys | sortAlpha }}
+        - name: PAXOS_SECURITY_JWT_SUBJECTS_{{ $i }}
+          value: {{ prepend (get $values.jwt.subjects $subject) $subject | join " " | quote }}
+        {{- end }}
+        {{- if ($values.jwt).serviceAccounts }}
+        - {name: PAXOS_SECURITY_JWT_KEYSURL, value: "https://kubernetes.default.svc/openid/v1/jwks"}
+        - {name: PAXOS_SECURITY_JWT_KEYSTOKENFILE, value: /var/run/secrets/kubernetes.io/serviceaccount/token}
+        - {name: PAXOS_SECURITY_JWT_CAFILE, value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt}
         {{- end }}
         {{- with $values.javaOptions }}
         - {name: SYNOD_JAVA_OPTS, value: {{ quote . }}}

@@ -21,6 +21,11 @@ spec:
     - ports:
         - {port: 53, protocol: UDP}
         - {port: 53, protocol: TCP}
+        {{- if (.Values.jwt).issuer }}
+        {{- range .Values.jwt.ports | default (list 443 6443 8443) }}
+        - {port: {{ . }}, protocol: TCP}
+        {{- end }}
+        {{- end }}
 {{- /* The Java library and the command line send datagrams to the members. The answers count as the same connection. */}}
 {{- range $name, $rule := dict
   "applications" (list (list "client" "learner" "replica") "http" "TCP")

@@ -29,8 +29,13 @@ public record NodeDescriptor(
         @JsonDoc(value = "Which tokens hold how much of what callers share",
                 opaque = true) @Nullable List<ResourceUse> sharing) {
 
-    /** Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks (null in 0.1). */
-    public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels) {}
+    /**
+     * Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks (null in 0.1).
+     *
+     * @param jwtProblem why the node accepts no JWT although it has an issuer; otherwise null
+     */
+    public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels,
+            @Nullable String jwtProblem) {}
 
     /** The protocol levels that a node speaks. A later version may speak levels that {@link Levels} refuses. */
     public record LevelRange(int lowest, int highest) {}

@@ -81,6 +81,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         }
         addUnlessEmpty(complaints, "failed: ", loopFailure());
         addUnlessEmpty(complaints, "has other keys than its file: ", view.text("/transport/keys/problem"));
+        addUnlessEmpty(complaints, "accepts no JWT, because ", view.text("/node/jwtProblem"));
         if (!votes() && !status().isEmpty() && hasPresentViews()) {
             complaints.add(whyNoVotes());
         } else if (!view.text(ACCEPTOR + "removed").isEmpty()) {

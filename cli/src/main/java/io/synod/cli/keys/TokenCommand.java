@@ -44,7 +44,7 @@ public final class TokenCommand extends Subcommand {
     @Parameters(index = "2..*", paramLabel = "RIGHT",
             description = "Limits the token to the names that begin with a prefix: read:KIND:PREFIX or "
                     + "write:KIND:PREFIX, such as write:stream:orders-. KIND is stream, consumer, object or lock. "
-                    + "Default: all names.")
+                    + "An operator may also have erase:stream:PREFIX and skip:object:PREFIX. Default: all names.")
     private List<String> rights = new ArrayList<>();
 
     @Option(names = "--out", paramLabel = "FILE",
@@ -57,6 +57,10 @@ public final class TokenCommand extends Subcommand {
         Path file = given == null ? Path.of(name + ".token") : given;
         String entry = create(name, role, rights, file);
         printErr("the token of " + name + " is in " + file);
+        String warning = HttpToken.parse("NAME", entry).warning();
+        if (warning != null) {
+            printErr("warning: " + warning);
+        }
         printOut(entry);
         return ExitStatus.OK.code();
     }

@@ -57,6 +57,16 @@ class TokenCommandTests {
     }
 
     @Test
+    void anOperatorIsWarnedUnlessItsRightsSayWhatItErases() {
+        String file = directory.resolve("bob").toString();
+        assertThat(run("token", "bob", "submitter", "erase:stream:a", "--out", file)).isNotZero();
+        assertThat(run("token", "bob", "operator", "erase:stream:a", "write:stream:b", "--out", file)).isZero();
+        assertThat(err.toString()).contains("takes the role operator").doesNotContain("warning");
+        assertThat(run("token", "bob", "operator", "write:stream:b", "--out", file + "2")).isZero();
+        assertThat(err.toString()).contains("warning: the token of bob may erase every stream");
+    }
+
+    @Test
     void aFileThatIsThereIsNotWrittenOver() throws IOException {
         Path file = Files.writeString(directory.resolve("ops.token"), "in use");
         assertThat(run("token", "ops", "operator", "--out", file.toString())).isEqualTo(ExitStatus.REFUSED.code());

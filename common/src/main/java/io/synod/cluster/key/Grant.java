@@ -4,8 +4,10 @@ import io.synod.protocol.stream.StreamLimits;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Grant {
 
     /** The grant of a token that only its role limits. */
-    public static final Grant ALL = new Grant(List.of());
+    public static final Grant ALL = new Grant(List.of(), HttpRole.OPERATOR);
 
     /** The number of words is bounded because each name in a request is compared with every word. */
     public static final int WORDS_MAX = 100;
@@ -26,10 +28,18 @@ public final class Grant {
     private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final char UNDECODABLE = 0xFFFD;
 
-    /** What a token may do with a name. Writing includes reading. */
+    /** What a token may do with a name. Each access includes those before it. */
     public enum Access {
-        READ,
-        WRITE;
+        READ(HttpRole.READER),
+        WRITE(HttpRole.SUBMITTER),
+        /** Erasing a stream, or skipping an object's commands. Its words begin with erase and skip. */
+        OPERATE(HttpRole.OPERATOR);
+
+        private final HttpRole role;
+
+        Access(HttpRole role) {
+            this.role = role;
+        }
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
@@ -50,14 +60,17 @@ public final class Grant {
     private record Right(String word, Access access, Kind kind, String prefix) {}
 
     private final List<Right> rights;
+    /** The highest role that this grant does not narrow; null if it narrows every role. */
+    private final @Nullable HttpRole forAllNames;
 
-    private Grant(List<Right> rights) {
+    private Grant(List<Right> rights, @Nullable HttpRole forAllNames) {
         this.rights = rights;
+        this.forAllNames = forAllNames;
     }
 
-    /** Returns whether a word is meant as a right, even if it is malformed. A JWT's scope has other words too. */
-    public static boolean isWord(String word) {
-        return word.startsWith("read:") || word.startsWith("write:");
+    /** Returns a grant that also allows all that a role allows, for all names. */
+    public Grant withAllNamesFor(HttpRole role) {
+        return coversAllNamesFor(role) ? this : new Grant(rights, role);
     }
 
     /**
@@ -71,15 +84,15 @@ public final class Grant {
             throw new IllegalArgumentException(
                     "a limited token has " + words.size() + " rights; must have 1 to " + WORDS_MAX);
         }
-        return new Grant(words.stream().distinct().sorted().map(Grant::right).toList());
+        return new Grant(words.stream().distinct().sorted().map(Grant::right).toList(), null);
     }
 
     private static Right right(String word) {
         String[] parts = word.split(":", 3);
-        if (!isWord(word) || parts.length < 3) {
+        if (!parts[0].matches("read|write|erase|skip") || parts.length < 3) {
             // The word is not quoted, because it may be a token that somebody has put here by mistake.
-            throw new IllegalArgumentException(
-                    "a right must be read:KIND:PREFIX or write:KIND:PREFIX, such as write:stream:orders-");
+            throw new IllegalArgumentException("a right must be read:KIND:PREFIX, write:KIND:PREFIX,"
+                    + " erase:stream:PREFIX or skip:object:PREFIX, such as write:stream:orders-");
         }
         Kind kind = switch (parts[1]) {
             case "stream" -> Kind.STREAM;
@@ -87,7 +100,15 @@ public final class Grant {
             case "object", "lock" -> Kind.OBJECT;
             default -> throw wrong(word, "its kind must be stream, consumer, object or lock");
         };
-        return new Right(word, parts[0].equals("read") ? Access.READ : Access.WRITE, kind, prefix(word, parts[2]));
+        Access access = switch (parts[0]) {
+            case "read" -> Access.READ;
+            case "write" -> Access.WRITE;
+            default -> Access.OPERATE;
+        };
+        if (access == Access.OPERATE && kind != (parts[0].equals("erase") ? Kind.STREAM : Kind.OBJECT)) {
+            throw wrong(word, "erase takes the kind stream, and skip takes the kind object or lock");
+        }
+        return new Right(word, access, kind, prefix(word, parts[2]));
     }
 
     private static String prefix(String word, String text) {
@@ -115,24 +136,38 @@ public final class Grant {
         return !rights.isEmpty();
     }
 
-    /** Returns whether the grant covers a name. It then also covers every name that begins with that name. */
+    /** Returns whether the grant leaves its holder all that a role allows. */
+    public boolean coversAllNamesFor(HttpRole role) {
+        return forAllNames != null && forAllNames.includes(role);
+    }
+
+    /** Returns the lowest role that can use each of the words. */
+    public HttpRole neededRole() {
+        return rights.stream().map(right -> right.access.role).max(Comparator.naturalOrder()).orElse(HttpRole.READER);
+    }
+
+    /**
+     * Returns whether the grant covers a name. It then also covers every name that begins with that name. Unless a word
+     * says what may be erased or skipped, the role alone decides that for all writable names, as in version 0.5.0.
+     */
     public boolean allows(Access access, Kind kind, String name) {
+        Access needed = access == Access.OPERATE && neededRole() != HttpRole.OPERATOR ? Access.WRITE : access;
         for (Right right : rights) {
-            if (right.kind == kind && right.access.compareTo(access) >= 0 && name.startsWith(right.prefix)) {
+            if (right.kind == kind && right.access.compareTo(needed) >= 0 && name.startsWith(right.prefix)) {
                 return true;
             }
         }
-        return !isLimited();
+        return coversAllNamesFor(access.role);
     }
 
     /** Returns whether the grant lets its holder write under any name. */
     public boolean allowsWriting() {
-        return !isLimited() || rights.stream().anyMatch(right -> right.access == Access.WRITE);
+        return coversAllNamesFor(HttpRole.SUBMITTER) || rights.stream().anyMatch(right -> right.access != Access.READ);
     }
 
     /** Returns the prefixes of the readable names of a kind. None of these prefixes begins with another one. */
     public List<String> prefixes(Kind kind) {
-        List<String> all = !isLimited() ? List.of("")
+        List<String> all = coversAllNamesFor(HttpRole.READER) ? List.of("")
                 : rights.stream().filter(right -> right.kind == kind).map(Right::prefix).distinct().toList();
         return all.stream().filter(prefix -> all.stream().filter(prefix::startsWith).count() == 1).toList();
     }
@@ -144,16 +179,17 @@ public final class Grant {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Grant grant && rights.equals(grant.rights);
+        return other instanceof Grant grant && rights.equals(grant.rights) && forAllNames == grant.forAllNames;
     }
 
     @Override
     public int hashCode() {
-        return rights.hashCode();
+        return Objects.hash(rights, forAllNames);
     }
 
     @Override
     public String toString() {
-        return isLimited() ? String.join(" ", words()) : "all names";
+        String beyond = forAllNames == null ? "" : "synod:all:" + forAllNames.label() + " ";
+        return isLimited() ? beyond + String.join(" ", words()) : "all names";
     }
 }

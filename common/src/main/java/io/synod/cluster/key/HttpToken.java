@@ -43,11 +43,22 @@ public record HttpToken(String name, HttpRole role, byte[] hash, Grant grant) {
         this(name, role, hash, Grant.ALL);
     }
 
-    /** @throws IllegalArgumentException if the grant has a right to write, which the role could never use */
+    /** @throws IllegalArgumentException if the grant has a right that the role could never use */
     public HttpToken {
-        if (role == HttpRole.READER && grant.isLimited() && grant.allowsWriting()) {
-            throw new IllegalArgumentException("a right to write takes the role submitter or operator");
+        if (!role.includes(grant.neededRole())) {
+            throw new IllegalArgumentException(grant.neededRole() == HttpRole.OPERATOR
+                    ? "a right to erase or skip takes the role operator"
+                    : "a right to write takes the role submitter or operator");
         }
+    }
+
+    /** Returns a warning if the entry allows more than its rights say; otherwise null. */
+    public @Nullable String warning() {
+        if (role != HttpRole.OPERATOR || grant.neededRole() != HttpRole.SUBMITTER) {
+            return null;
+        }
+        return "the token of " + name + " may erase every stream, and skip commands of every object, that it may write;"
+                + " name those by erase:stream:PREFIX and skip:object:PREFIX, or give it the role submitter";
     }
 
     /**

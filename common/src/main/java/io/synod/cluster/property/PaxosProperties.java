@@ -140,6 +140,24 @@ public final class PaxosProperties {
     public static final Property<String> JWT_CLAIM = declare(
             "paxos.security.jwt.claim", NETWORK_AND_SECURITY, new Text(), "roles",
             "The claim with a JWT's role and rights. A dot leads into an object, as in `realm_access.roles`.");
+    public static final Property<List<String>> JWT_SUBJECTS = declare(
+            "paxos.security.jwt.subjects", NETWORK_AND_SECURITY, new TextList(), "",
+            "`SUBJECT RIGHT...` for each subject whose JWTs get rights beside those in their claim, such as a"
+                    + " [service account](providers.md#kubernetes).");
+    public static final Property<String> JWT_RESOURCE_SERVER = declare(
+            "paxos.security.jwt.resource-server", NETWORK_AND_SECURITY, new Text(), null,
+            "The name that [Cognito](providers.md#amazon-cognito) puts before each right, with a slash. A JWT with such"
+                    + " a right needs no `aud`.");
+    public static final Property<String> JWT_KEYS_URL = declare(
+            "paxos.security.jwt.keys-url", NETWORK_AND_SECURITY, new Text(), null,
+            "The URL of the provider's keys (its JWK set). By default the issuer is asked for that URL.");
+    public static final Property<String> JWT_KEYS_TOKEN_FILE = declare(
+            "paxos.security.jwt.keys-token-file", NETWORK_AND_SECURITY, new Text(), null,
+            "A file with a bearer token for `paxos.security.jwt.keys-url`. It is read for each fetch.");
+    public static final Property<String> JWT_CA_FILE = declare(
+            "paxos.security.jwt.ca-file", NETWORK_AND_SECURITY, new Text(), null,
+            "A PEM file with the authorities of the provider's certificate; by default those of the JVM. It is read for"
+                    + " each fetch.");
     public static final Property<Boolean> ALLOW_OPEN_HTTP = declare(
             "paxos.security.allow-open-http", NETWORK_AND_SECURITY, new Flag(), "false",
             "Allows HTTP beyond the loopback interface without tokens.");

@@ -24,7 +24,8 @@ class GrantTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "read", "read:stream", "read:stream:", "own:stream:a", "read:streams:a",
-            "read:stream:a*b", "read:stream:a,read:stream:b", "read:stream:%", "read:stream:%C3", "read:stream:%0A"})
+            "read:stream:a*b", "read:stream:a,read:stream:b", "read:stream:%", "read:stream:%C3", "read:stream:%0A",
+            "erase:object:a", "erase:consumer:a", "skip:stream:a", "operate:stream:a"})
     void aMalformedWordIsRefused(String word) {
         assertThatIllegalArgumentException().isThrownBy(() -> Grant.parse(List.of(word)));
     }

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,8 @@ class LimitedTokenTests {
         replica = new GuardedReplica(directory,
                 "owner operator write:stream:secret write:consumer:secret write:object:secret write:stream:both",
                 "other operator write:stream:own write:consumer:own write:lock:own write:stream:both",
+                "bob operator erase:stream:games skip:object:games write:stream:shop write:object:shop",
+                "auditor reader",
                 "renewed submitter write:stream:own", "watcher reader read:consumer:secret",
                 "lister reader read:stream:x read:stream:b- read:stream:b-1 read:stream:d- read:stream:c-");
         for (String stream : List.of("secret", "own", "a-1", "b-1", "b-2", "bb", "d-1", "e-1")) {
@@ -369,6 +372,37 @@ class LimitedTokenTests {
             assertThat(succeed(OWNER, call, "").toString()).contains("secret-stream", "secret-message");
             assertThat(succeed("watcher", call, "").toString()).contains("Bad").doesNotContain("secret-stream",
                     "secret-message");
+        }
+    }
+
+    @Test
+    void anOperatorErasesAndSkipsOnlyWhereItsRightsSaySo() throws IOException {
+        succeed("bob", "POST /api/values?stream=shop", "v");
+        for (String call : List.of("POST /api/erasures?stream=",
+                "PUT /api/checkpoints/" + instance + "?name=synod-skips/")) {
+            succeed("bob", call + "games", "");
+            assertThat(replica.send(replica.servicePort, "bob", call + "shop", "").status()).isEqualTo(403);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aQuestionOfATokenThatOnlyReadsEndsNoOwner() throws Exception {
+        String name = "{'name':'secret-late'";
+        String renewal = name + ",'epoch':"
+                + succeed(OWNER, "POST /api/consumers/claim", name + ",'owner':'o','leaseMillis':1000}").path("epoch")
+                + "}";
+        AtomicAppend.Move move = new AtomicAppend.Move("secret-late", LogPosition.NOWHERE, LogPosition.atStartOf(1));
+        String question = text(AtomicAppend.of(true, List.of(), List.of(move), List.of()).toBytes().toByteArray());
+        Door check = new Door(calls().stream().filter(call -> call.id().equals("checkAppend")).findAny().orElseThrow(),
+                replica.servicePort, false);
+        for (String token : List.of("watcher", "auditor", OWNER)) {
+            while (succeed(OWNER, "GET /api/consumers/state?name=secret-late", "").hasNonNull("owner")) {
+                Thread.sleep(50);
+            }
+            assertThat(check.send(token, "", question).status()).isEqualTo(200);
+            assertThat(replica.send(replica.servicePort, OWNER, "POST /api/consumers/renew", json(renewal)).status())
+                    .as(token).isEqualTo(token.equals(OWNER) ? 409 : 200);
         }
     }
 

@@ -9,7 +9,9 @@ import io.synod.boot.observability.HelpTexts;
 import io.synod.boot.observability.Meters;
 import io.synod.boot.observability.NodeHealth;
 import io.synod.boot.observability.NodeMetrics;
+import io.synod.boot.observability.ProviderMetrics;
 import io.synod.node.ServerNode;
+import io.synod.node.access.TokenVerifier;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.report.NodeReport;
 import io.synod.node.status.DatagramAccess;
@@ -87,8 +89,13 @@ class NodeObservabilityConfiguration {
     }
 
     @Bean
-    HealthIndicator membershipHealthIndicator(ServerNode node) {
-        return NodeHealth.membership(node.views());
+    HealthIndicator membershipHealthIndicator(ServerNode node, ObjectProvider<TokenVerifier> verifier) {
+        return NodeHealth.membership(node.views(), verifier.getIfAvailable());
+    }
+
+    @Bean
+    ProviderMetrics providerMetrics(ObjectProvider<TokenVerifier> verifier) {
+        return new ProviderMetrics(verifier.getIfAvailable());
     }
 
     @Bean
@@ -110,8 +117,9 @@ class NodeObservabilityConfiguration {
     }
 
     @Bean
-    NodeReport nodeReport(ServerNode node, ClientServices clientServices) {
-        return new NodeReport(node, () -> clientServices.get().stream().map(PeerAddress::toString).toList());
+    NodeReport nodeReport(ServerNode node, ClientServices clientServices, ObjectProvider<TokenVerifier> verifier) {
+        return new NodeReport(node, () -> clientServices.get().stream().map(PeerAddress::toString).toList(),
+                verifier.getIfAvailable());
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.synod.node.access;
 
+import io.synod.answer.ProblemType;
 import io.synod.logging.Logger;
+import io.synod.node.problem.ProblemException;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   event=call who=ops role=operator from=::1 method=POST path=/actuator/trim what="instance=9" status=200 millis=8
  *   event=refused who=anonymous role=none from=10.0.0.9 method=POST path=/actuator/trim status=401 unlogged=0
+ *       reason="the JWT is refused: it is malformed or not signed"
  * </pre>
  *
  * <p>No line has a query, a header or a body: tokens, tickets and values stand nowhere. Of refused calls, which anybody
@@ -24,6 +28,9 @@ public final class AuditTrail {
 
     private static final Logger log = Logger.named(NAME);
     private static final int PATH_CHARS_MAX = 200;
+    private static final int REASON_CHARS_MAX = 400;
+    private static final Set<ProblemType> OF_TOKENS =
+            Set.of(ProblemType.WRONG_TOKEN, ProblemType.ROLE_TOO_SMALL, ProblemType.UNAVAILABLE);
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
@@ -51,10 +58,17 @@ public final class AuditTrail {
                 what == null ? "" : " what=\"" + printable(what) + "\"", status, millis);
     }
 
-    public void refused(Request request, int status) {
+    /** Only the details on a token are written, since other details may quote a query or a header. */
+    public void refused(Request request, ProblemException refusal) {
+        boolean isOfToken = request.caller() == null && OF_TOKENS.contains(refusal.type());
+        refused(request, refusal.status(), isOfToken ? String.valueOf(refusal.getMessage()) : refusal.type().title());
+    }
+
+    public void refused(Request request, int status, String reason) {
         long before = before();
         if (before >= 0) {
-            log.warn("event=refused {} status={} unlogged={}", who(request), status, before);
+            log.warn("event=refused {} status={} unlogged={} reason=\"{}\"", who(request), status, before,
+                    printable(reason, REASON_CHARS_MAX));
         }
     }
 
@@ -86,7 +100,11 @@ public final class AuditTrail {
 
     /** A line stays one line, and a value one value, whatever was sent. */
     private static String printable(String text) {
-        String cut = text.length() > PATH_CHARS_MAX ? text.substring(0, PATH_CHARS_MAX) + "..." : text;
+        return printable(text, PATH_CHARS_MAX);
+    }
+
+    private static String printable(String text, int charsMax) {
+        String cut = text.length() > charsMax ? text.substring(0, charsMax) + "..." : text;
         return cut.replaceAll("[^!#-~ ]", "?");
     }
 }

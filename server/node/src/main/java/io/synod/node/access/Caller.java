@@ -22,6 +22,11 @@ public record Caller(String name, HttpRole role, Grant grant, BooleanSupplier va
         this(name, role, Grant.ALL, () -> true);
     }
 
+    /** Returns whether prefixes limit what the caller reads or writes. A limit on erasing alone does not count. */
+    public boolean isLimited() {
+        return !grant.coversAllNamesFor(HttpRole.SUBMITTER);
+    }
+
     /** Returns false once the token is withdrawn, changed or expired. */
     public boolean isValid() {
         return validity.getAsBoolean();

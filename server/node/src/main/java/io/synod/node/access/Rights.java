@@ -57,12 +57,17 @@ public final class Rights {
     }
 
     public boolean isLimited() {
-        return grant.isLimited();
+        return caller.isLimited();
     }
 
-    /** Refuses a limited token. The text continues the sentence "The token may not ...". */
-    public void requireUnlimited(String what) {
-        if (isLimited()) {
+    /** Returns whether the caller may read the whole log and the cluster's state, as even some limited callers may. */
+    public boolean readsAll() {
+        return grant.coversAllNamesFor(HttpRole.READER);
+    }
+
+    /** Requires a role for all names. The text continues the sentence "The token may not ...". */
+    public void requireForAllNames(HttpRole role, String what) {
+        if (!grant.coversAllNamesFor(role)) {
             throw refusal(what);
         }
     }
@@ -222,7 +227,7 @@ public final class Rights {
      * {@code object}. The reader must deliver nothing else, whatever the other parameters say.
      */
     public void requireRead(Map<String, String[]> query) {
-        if (!isLimited()) {
+        if (readsAll()) {
             return;
         }
         String[] streams = query.getOrDefault("stream", new String[0]);
@@ -247,7 +252,7 @@ public final class Rights {
     public void requireStreams(Access access, String pattern) {
         if (!grant.allows(access, Kind.STREAM,
                 pattern.endsWith("*") ? pattern.substring(0, pattern.length() - 1) : pattern)) {
-            throw refusal(access.label() + " the stream " + shown(pattern));
+            throw refusal((access == Access.OPERATE ? "erase" : access.label()) + " the stream " + shown(pattern));
         }
     }
 
@@ -256,9 +261,14 @@ public final class Rights {
         require(access, Kind.CONSUMER, name);
     }
 
+    /** Returns whether the role and the grant allow the caller to change a consumer. */
+    public boolean mayChangeConsumer(String name) {
+        return mayWrite() && grant.allows(Access.WRITE, Kind.CONSUMER, name);
+    }
+
     /** Requires a right to an object or a set of locks. */
     public void requireObject(Access access, String name) {
-        if (!isLimited()) {
+        if (access == Access.READ ? readsAll() : !isLimited()) {
             return;
         }
         // The empty name is that of an operator's confirmation, which concerns all objects.
@@ -291,12 +301,13 @@ public final class Rights {
 
     /** Returns whether {@link #requireCheckpoint} would pass. */
     public boolean allowsCheckpoint(Access access, String name) {
-        if (!isLimited() || !ObjectLayout.isCheckpointOfObject(name)) {
-            return !isLimited();
+        if (!ObjectLayout.isCheckpointOfObject(name)) {
+            return grant.coversAllNamesFor(access == Access.READ ? HttpRole.READER : HttpRole.OPERATOR);
         }
+        Access needed = access == Access.WRITE && name.startsWith(ObjectLayout.SKIPS) ? Access.OPERATE : access;
         String object = name.substring(name.indexOf('/') + 1);
         Matcher shortened = SHORTENED.matcher(object);
-        return grant.allows(access, Kind.OBJECT, shortened.matches() ? shortened.group(1) : object);
+        return grant.allows(needed, Kind.OBJECT, shortened.matches() ? shortened.group(1) : object);
     }
 
     /** Returns whether a listing may show a name. */
@@ -306,7 +317,7 @@ public final class Rights {
 
     /** Returns whether the caller may read a stream; for the empty name, whether it may read the whole log. */
     public boolean mayReadStream(String name) {
-        return name.isEmpty() ? !isLimited() : mayRead(Kind.STREAM, name);
+        return name.isEmpty() ? readsAll() : mayRead(Kind.STREAM, name);
     }
 
     /** Returns the prefixes of the readable streams that begin with a prefix. No stream has two of these prefixes. */

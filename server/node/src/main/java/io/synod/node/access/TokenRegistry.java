@@ -48,7 +48,7 @@ public final class TokenRegistry {
         this.nanoTime = nanoTime;
         this.file = HttpTokens.file(properties);
         byte[] bytes = file == null ? null : HttpTokens.bytes(file);
-        this.last = new Read(bytes, HttpTokens.read(properties, bytes));
+        this.last = new Read(bytes, read(properties, bytes));
         this.lookedNanos = new AtomicLong(nanoTime.getAsLong());
     }
 
@@ -72,6 +72,17 @@ public final class TokenRegistry {
         return new Caller(found.name(), found.role(), found.grant(), () -> current().entries().contains(entry));
     }
 
+    private static List<HttpToken> read(PropertyValues properties, byte @Nullable [] file) {
+        List<HttpToken> tokens = HttpTokens.read(properties, file);
+        for (HttpToken token : tokens) {
+            String warning = token.warning();
+            if (warning != null) {
+                log.warn("Ambiguous rights: {}", warning);
+            }
+        }
+        return tokens;
+    }
+
     private Read current() {
         long now = nanoTime.getAsLong();
         long looked = lookedNanos.get();
@@ -85,7 +96,7 @@ public final class TokenRegistry {
         try {
             byte[] bytes = HttpTokens.bytes(path);
             if (!Arrays.equals(bytes, last.file())) {
-                List<HttpToken> tokens = HttpTokens.read(properties, bytes);
+                List<HttpToken> tokens = read(properties, bytes);
                 last = new Read(bytes, tokens);
                 log.info("Tokens were read again: {}", tokens.stream().map(HttpToken::name).toList());
             }

@@ -15,4 +15,14 @@ public interface TokenVerifier {
      */
     @Nullable
     Caller verify(String token);
+
+    /** Returns why no token at all can be accepted now; null if some can. Does not block. */
+    default @Nullable String outage() {
+        return null;
+    }
+
+    /** Returns whether the last call to the tokens' provider has failed. Does not block. */
+    default boolean isCutOff() {
+        return false;
+    }
 }

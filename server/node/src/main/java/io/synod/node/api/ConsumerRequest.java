@@ -2,6 +2,7 @@ package io.synod.node.api;
 
 import io.synod.answer.ConsumerOwnership;
 import io.synod.cluster.TimeGate;
+import io.synod.cluster.key.HttpRole;
 import io.synod.node.http.Parameter;
 import io.synod.node.http.Request;
 import io.synod.node.learner.LearnerPart;
@@ -160,7 +161,7 @@ record ConsumerRequest(Request request, LearnerPart learner) {
     LogPosition target() throws IOException, InterruptedException {
         String text = request.text("from");
         if (TimeGate.at(text) != null) {
-            request.rights().requireUnlimited("search the whole log for a time");
+            request.rights().requireForAllNames(HttpRole.READER, "search the whole log for a time");
         }
         new StreamChecks(learner).awaitPresent();
         DeliveredLog log = learner.log();

@@ -182,7 +182,7 @@ public final class ErasureApi {
 
     private static void erase(StreamErasures erasures, Request request) throws IOException, InterruptedException {
         String stream = request.text("stream");
-        request.rights().requireStreams(Access.WRITE, stream);
+        request.rights().requireStreams(Access.OPERATE, stream);
         // If a bound under another name were ignored, the whole stream would be erased.
         request.requireOnlyDeclared();
         String logId = request.find("logId");

@@ -118,7 +118,7 @@ public final class CallServer {
                 audit.call(told(request), request.audited(), status,
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
             } else if (status == HttpURLConnection.HTTP_FORBIDDEN) {
-                audit.refused(told(request), status);
+                audit.refused(told(request), status, "the request goes beyond the caller's rights");
             }
         }
     }
@@ -261,7 +261,7 @@ public final class CallServer {
     }
 
     private void refuseAndAudit(Request request, ProblemException refusal) throws IOException {
-        audit.refused(told(request), refusal.status());
+        audit.refused(told(request), refusal);
         write(request, refusal);
     }
 

@@ -171,11 +171,13 @@ public final class Guard {
         HttpRole needed = call == null ? Call.usualRight(exchange.method()) : call.rightFor(request);
         if (needed == null) {
             // Health shows its details to every known caller, and those details are not for a limited token.
-            request.madeBy(request.rights().isLimited() ? null : caller);
+            request.madeBy(request.rights().readsAll() ? caller : null);
             return;
         }
         if (caller != null && caller.role().includes(needed)) {
-            requireGrant(request);
+            if (!caller.grant().coversAllNamesFor(needed)) {
+                requireGrant(request, needed);
+            }
             return;
         }
         if (caller == null && keySuffices && call != null && call.isSealed()) {
@@ -196,14 +198,11 @@ public final class Guard {
                 + caller.name() + " has the role " + caller.role().label());
     }
 
-    private static void requireGrant(Request request) throws IOException {
-        if (!request.rights().isLimited()) {
-            return;
-        }
+    private static void requireGrant(Request request, HttpRole needed) throws IOException {
         Call call = request.call();
         Call.GrantCheck check = call == null ? null : call.grantCheck();
         if (check == null) {
-            request.rights().requireUnlimited(
+            request.rights().requireForAllNames(needed,
                     "call " + request.exchange().method() + " " + Request.shortened(request.rawPath()));
         } else {
             check.check(request);

@@ -1,9 +1,6 @@
 package io.synod.node.part;
 
 import static io.synod.cluster.property.PaxosProperties.HTTP_TOKEN_FILE;
-import static io.synod.cluster.property.PaxosProperties.JWT_AUDIENCE;
-import static io.synod.cluster.property.PaxosProperties.JWT_CLAIM;
-import static io.synod.cluster.property.PaxosProperties.JWT_ISSUER;
 import static io.synod.cluster.property.PaxosProperties.TOKENS;
 import static io.synod.cluster.property.PaxosProperties.TOKENS_FILE;
 
@@ -12,6 +9,7 @@ import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.Property;
 import io.synod.cluster.property.PropertyValues;
+import io.synod.cluster.property.Setting;
 import io.synod.cluster.property.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,12 +36,10 @@ public final class HttpTokens {
 
     /** Refuses the properties of an OpenID provider. Ignoring them could leave open a port that seems guarded. */
     static void refuseProvider(PropertyValues properties) {
-        for (Property<String> property : List.of(JWT_ISSUER, JWT_AUDIENCE, JWT_CLAIM)) {
-            String value = properties.text(property.name());
-            if (value != null) {
-                throw property.refuse(value,
-                        "only services verify JWTs; an embedded member takes the tokens of " + TOKENS_FILE);
-            }
+        List<Setting> given = properties.named("paxos.security.jwt.");
+        if (!given.isEmpty()) {
+            throw new ConfigurationException(given.getFirst().name(), given.getFirst().value(),
+                    "only services verify JWTs; an embedded member takes the tokens of " + TOKENS_FILE);
         }
     }
 

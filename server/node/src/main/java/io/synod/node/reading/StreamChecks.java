@@ -114,7 +114,7 @@ public final class StreamChecks {
             throw ProblemException.badRequest("the body is not an append");
         }
         rights.requireConditions(append);
-        return check(new ReadParameters(query, "log").text("log"), append).toBytes();
+        return check(new ReadParameters(query, "log").text("log"), append, rights).toBytes();
     }
 
     /** As {@link KeyLookup#find}. */
@@ -137,6 +137,11 @@ public final class StreamChecks {
      * @param logId names the log that the append's positions are of; null for this one
      */
     public AppendFindings check(@Nullable String logId, AtomicAppend append) throws InterruptedException {
+        return check(logId, append, Rights.ALL);
+    }
+
+    private AppendFindings check(@Nullable String logId, AtomicAppend append, Rights rights)
+            throws InterruptedException {
         AppendFindings conflicts = knownConflicts(logId, append);
         if (conflicts != null) {
             return conflicts;
@@ -158,18 +163,38 @@ public final class StreamChecks {
         if (append.moves().isEmpty()) {
             return new AppendFindings(own, conditions, List.of(), 0);
         }
-        for (AtomicAppend.Move move : append.moves()) {
-            if (!move.hasEpoch() && !isQuestion(move) && consumers.see(move.consumer()).state().fence() != 0) {
-                var unused = consumerCalls.run(move.consumer(), OwnerCalls.expire());
-            }
-        }
-        if (conditions.stream().allMatch(finding -> finding.kind() == AppendFindings.Kind.UNCHANGED)) {
-            consumerCalls.makeWay(append.moves());
-        }
+        endOwnersAgainst(append.moves(), rights,
+                conditions.stream().allMatch(finding -> finding.kind() == AppendFindings.Kind.UNCHANGED));
         return consumers.ask(state -> new AppendFindings(own, conditions,
                 append.moves().stream().map(move -> found(move, state.consumer(move.consumer()))).toList(),
                 state.consumerCount(),
                 append.moves().stream().map(move -> fenceAgainst(move, state.consumer(move.consumer()))).toList()));
+    }
+
+    /**
+     * Ends the epochs of lapsed and stuck owners, so that the next attempt of a move without an epoch can succeed. A
+     * program that writes by UDP may ask with a reader's token. The log's refusal of its move then shows that a writer
+     * has made that move.
+     */
+    private void endOwnersAgainst(List<AtomicAppend.Move> moves, Rights rights, boolean conditionsHold)
+            throws InterruptedException {
+        if (!rights.readsAll() && !moves.stream().allMatch(move -> rights.mayChangeConsumer(move.consumer()))) {
+            return;
+        }
+        for (AtomicAppend.Move move : moves) {
+            if (!move.hasEpoch() && !isQuestion(move) && mayTakeFenceOff(move, rights)) {
+                var unused = consumerCalls.run(move.consumer(), OwnerCalls.expire());
+            }
+        }
+        if (conditionsHold) {
+            consumerCalls.makeWay(moves);
+        }
+    }
+
+    private boolean mayTakeFenceOff(AtomicAppend.Move move, Rights rights) throws InterruptedException {
+        ConsumerState state = consumers.see(move.consumer()).state();
+        return state.fence() != 0 && (rights.mayChangeConsumer(move.consumer()) || !state.isOwnedAt(state.epoch())
+                || consumerCalls.wasRefused(move));
     }
 
     /** A move from nowhere to nowhere is how a client asks for a position, and that question gets the true one. */

@@ -12,6 +12,7 @@ import io.synod.answer.NodeDescriptor.TransportInfo;
 import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.key.KeyFollower;
 import io.synod.node.ServerNode;
+import io.synod.node.access.TokenVerifier;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.part.NodeCore;
@@ -63,9 +64,14 @@ public final class NodeReport {
     private final Sharing sharing;
     private final @Nullable LearnerPart learner;
     private final Supplier<List<String>> clientServices;
+    private final @Nullable TokenVerifier verifier;
 
-    /** @param clientServices tells where client-services answer over HTTP at present */
-    public NodeReport(ServerNode server, Supplier<List<String>> clientServices) {
+    /**
+     * @param clientServices tells where client-services answer over HTTP at present
+     * @param verifier null if the node takes no JWTs
+     */
+    public NodeReport(ServerNode server, Supplier<List<String>> clientServices, @Nullable TokenVerifier verifier) {
+        this.verifier = verifier;
         NodeCore core = server.core();
         UdpTransport transport = server.transport();
         this.learner = core.description().has(RoleType.LEARNER) ? server.learner() : null;
@@ -98,7 +104,8 @@ public final class NodeReport {
     private NodeInfo nodeInfo() {
         Levels levels = node.settings().levels();
         return new NodeInfo(description.role().label(), description.id(), node.settings().nodeId().toString(),
-                Long.toHexString(node.settings().incarnation()), new LevelRange(levels.lowest(), levels.highest()));
+                Long.toHexString(node.settings().incarnation()), new LevelRange(levels.lowest(), levels.highest()),
+                verifier == null ? null : verifier.outage());
     }
 
     private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {

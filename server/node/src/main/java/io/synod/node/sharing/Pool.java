@@ -94,7 +94,7 @@ public final class Pool {
         if (caller == null) {
             return new Hold(null, false, new Account());
         }
-        return new Hold(caller.name(), caller.grant().isLimited(), accounts.compute(caller.name(), (name, known) -> {
+        return new Hold(caller.name(), caller.isLimited(), accounts.compute(caller.name(), (name, known) -> {
             Account account = known == null ? new Account() : known;
             account.holds++;
             return account;

@@ -24,7 +24,7 @@ public final class Share {
         this.sharing = sharing;
         this.tables = tables;
         this.caller = caller;
-        this.limited = caller != null && caller.grant().isLimited() ? caller : null;
+        this.limited = caller != null && caller.isLimited() ? caller : null;
     }
 
     boolean isLimited() {

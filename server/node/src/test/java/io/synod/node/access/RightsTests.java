@@ -54,6 +54,22 @@ class RightsTests {
     }
 
     @Test
+    void aRoleForAllNamesAndAHigherRightLendEachOtherNothing() {
+        Grant games = Grant.parse(List.of("skip:object:games"));
+        for (HttpRole role : List.of(HttpRole.READER, HttpRole.SUBMITTER)) {
+            Rights both = Rights.of(new Caller("ann", HttpRole.OPERATOR, games.withAllNamesFor(role), () -> true));
+            both.requireRead(Map.of());
+            both.requireCheckpoint(Access.READ, "profiles");
+            both.requireCheckpoint(Access.WRITE, ObjectLayout.SKIPS + "games");
+            assertThat(both.allowsCheckpoint(Access.WRITE, ObjectLayout.SKIPS + "shop")).isFalse();
+            assertThat(both.allowsCheckpoint(Access.WRITE, "profiles")).isFalse();
+            assertThat(both.allowsCheckpoint(Access.WRITE, ObjectLayout.SNAPSHOTS + "shop"))
+                    .isEqualTo(role == HttpRole.SUBMITTER);
+            assertThatThrownBy(() -> both.requireForAllNames(HttpRole.OPERATOR, "trim")).hasMessageContaining("trim");
+        }
+    }
+
+    @Test
     void aReaderWritesNothingWhateverItsGrant() {
         Rights reader = Rights.of(new Caller("app", HttpRole.READER));
         assertThat(reader.mayWrite()).isFalse();

@@ -3,6 +3,7 @@ package io.synod.boot.jwt;
 import static io.synod.cluster.property.PaxosProperties.JWT_AUDIENCE;
 import static io.synod.cluster.property.PaxosProperties.JWT_CLAIM;
 import static io.synod.cluster.property.PaxosProperties.JWT_ISSUER;
+import static io.synod.cluster.property.PaxosProperties.JWT_RESOURCE_SERVER;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Judges the JWTs of one provider. A caller is valid until its token expires, or the key that has signed the token
@@ -47,6 +51,8 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
 
     static final int CACHED_MAX = 4_096;
 
+    private static final Logger log = LoggerFactory.getLogger(JwtVerifier.class);
+    private static final int WARNINGS_MAX = 1_000;
     private static final List<JWSAlgorithm> ALGORITHMS = List.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384,
             JWSAlgorithm.RS512, JWSAlgorithm.PS256, JWSAlgorithm.PS384, JWSAlgorithm.PS512, JWSAlgorithm.ES256,
             JWSAlgorithm.ES384, JWSAlgorithm.ES512);
@@ -58,6 +64,8 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
     private static final String NAME_PREFIX = "jwt:";
 
     private final String claim;
+    private final TokenWords words;
+    private final Set<String> warned = new HashSet<>();
     private final InstantSource clock;
     private final ProviderKeys keys;
     private final JWSKeySelector<SecurityContext> selector;
@@ -79,11 +87,12 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
 
     JwtVerifier(JwtSettings settings, ProviderKeys keys, InstantSource clock) {
         this.claim = settings.claim();
+        this.words = new TokenWords(settings);
         this.clock = clock;
         this.keys = keys;
         this.selector =
                 new JWSVerificationKeySelector<>(Set.copyOf(ALGORITHMS), (wanted, _) -> wanted.select(keys.set()));
-        this.claimsVerifier = new DefaultJWTClaimsVerifier<>(settings.audience(),
+        this.claimsVerifier = new DefaultJWTClaimsVerifier<>(
                 new JWTClaimsSet.Builder().issuer(settings.issuer()).build(), Set.of()) {
             @Override
             protected Date currentTime() {
@@ -123,12 +132,22 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         Key key = requireSigner(jwt, wasAccepted);
         String name = NAME_PREFIX + claims.getSubject();
         try {
-            ClaimedRights rights = ClaimedRights.of(claims.getClaims(), claim);
+            ClaimedRights rights = ClaimedRights.of(words.of(claims));
+            if (rights.ambiguity() != null) {
+                warnOnce(ProviderKeys.printable(name) + ": " + rights.ambiguity());
+            }
             return new Caller(name, rights.role(), rights.grant(),
                     () -> clock.instant().isBefore(expiry) && keys.has(key));
         } catch (IllegalArgumentException e) {
             throw new ProblemException(HttpURLConnection.HTTP_FORBIDDEN, ProblemType.ROLE_TOO_SMALL,
                     "the claim '" + claim + "' (" + JWT_CLAIM + ") gives " + name + " no rights: " + e.getMessage());
+        }
+    }
+
+    private synchronized void warnOnce(String warning) {
+        if (warned.size() < WARNINGS_MAX && warned.add(warning)) {
+            log.warn("Ambiguous rights of {}{}", warning,
+                    warned.size() == WARNINGS_MAX ? ". Further subjects are not named" : "");
         }
     }
 
@@ -158,8 +177,15 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         try {
             claimsVerifier.verify(claims, null);
         } catch (BadJOSEException e) {
-            throw refused(e.getMessage() + " (iss must be " + JWT_ISSUER + ", aud must have " + JWT_AUDIENCE
-                    + ", and the time of nbf must have come)");
+            throw refused(e.getMessage() + " (iss must be " + JWT_ISSUER + ", and the time of nbf must have come)");
+        }
+        if (!words.isForThisCluster(claims)) {
+            throw refused("its aud claim lacks the value of " + JWT_AUDIENCE + " (Keycloak needs an audience mapper,"
+                    + " and Cognito a scope of " + JWT_RESOURCE_SERVER + ")");
+        }
+        if (claims.getClaim("cnf") != null) {
+            throw refused("its cnf claim binds it to a key (DPoP or mutual TLS), and services check no proof of that"
+                    + " key; ask the provider for a bearer token");
         }
         return expiry;
     }
@@ -202,6 +228,16 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
     private static ProblemException refused(String why) {
         return new ProblemException(HttpURLConnection.HTTP_UNAUTHORIZED, ProblemType.WRONG_TOKEN,
                 "the JWT is refused: " + why);
+    }
+
+    @Override
+    public @Nullable String outage() {
+        return keys.whyNone();
+    }
+
+    @Override
+    public boolean isCutOff() {
+        return keys.hasFailed();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.security.Key;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -35,6 +36,8 @@ final class ProviderKeys implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ProviderKeys.class);
     /** RFC 7518 demands this size in section 3.3, but Nimbus checks it only when it signs. */
     private static final int RSA_BITS_MIN = 2_048;
+    /** A service without keys is not ready, so no token may come to cause a fetch. */
+    private static final int FETCHES_PER_PERIOD_WITHOUT_KEYS = 10;
 
     /**
      * @param period the time between two fetches that no token has caused
@@ -76,6 +79,23 @@ final class ProviderKeys implements AutoCloseable {
 
     boolean has(Key key) {
         return known.keys().contains(key);
+    }
+
+    /** Returns why no key is known; null if one is. */
+    @Nullable
+    String whyNone() {
+        Fetch fetch = last;
+        if (!known.keys().isEmpty()) {
+            return null;
+        }
+        return fetch == null ? "the provider's keys have not arrived yet"
+                : "the provider's keys are missing: "
+                        + Objects.requireNonNullElse(fetch.failure(), issuer + " publishes no usable key");
+    }
+
+    boolean hasFailed() {
+        Fetch fetch = last;
+        return fetch != null && fetch.failure() != null;
     }
 
     /** Returns whether the keys have been fetched within the last pause. */
@@ -131,8 +151,9 @@ final class ProviderKeys implements AutoCloseable {
 
     private long restNanos() {
         Fetch fetch = last;
+        long periodNanos = timing.period().toNanos() / (known.keys().isEmpty() ? FETCHES_PER_PERIOD_WITHOUT_KEYS : 1);
         return fetch == null || !requested.isDone() ? pauseLeftNanos()
-                : Math.max(pauseLeftNanos(), timing.period().toNanos() - (System.nanoTime() - fetch.endedNanos()));
+                : Math.max(pauseLeftNanos(), periodNanos - (System.nanoTime() - fetch.endedNanos()));
     }
 
     private void fetch() {
@@ -170,7 +191,7 @@ final class ProviderKeys implements AutoCloseable {
         }
     }
 
-    private static String printable(@Nullable Object ofProvider) {
+    static String printable(@Nullable Object ofProvider) {
         return String.format("%.1000s", ofProvider).replaceAll("[^ -~]", "?");
     }
 
@@ -178,6 +199,5 @@ final class ProviderKeys implements AutoCloseable {
     public void close() {
         isClosed = true;
         task.interrupt();
-        client.close();
     }
 }

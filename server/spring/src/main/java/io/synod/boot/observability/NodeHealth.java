@@ -1,6 +1,7 @@
 package io.synod.boot.observability;
 
 import io.synod.cluster.key.KeyFollower;
+import io.synod.node.access.TokenVerifier;
 import io.synod.node.report.NodeReport;
 import io.synod.node.status.Condition;
 import io.synod.node.status.DatagramAccess;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -125,10 +127,17 @@ public final class NodeHealth {
 
     /**
      * Component {@code membership}: whether the cluster can count on this node, because its roles are members, its
-     * acceptor votes, and its learner has caught up.
+     * acceptor votes, its learner has caught up, and it can judge the applications' tokens.
+     *
+     * @param verifier null if the node takes no JWTs
      */
-    public static HealthIndicator membership(NodeViews views) {
-        return () -> upWithout(views.shortcomings());
+    public static HealthIndicator membership(NodeViews views, @Nullable TokenVerifier verifier) {
+        return () -> {
+            Health ofRoles = upWithout(views.shortcomings());
+            String outage = verifier == null ? null : verifier.outage();
+            return outage == null ? ofRoles
+                    : Health.outOfService().withDetails(ofRoles.getDetails()).withDetail("jwt", outage).build();
+        };
     }
 
     /**

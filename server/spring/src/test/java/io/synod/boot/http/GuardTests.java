@@ -227,13 +227,13 @@ class GuardTests {
         AuditTrail.Request request = new AuditTrail.Request(null, "127.0.0.1", "POST", "/api/values");
         try (Logged logged = new Logged(AuditTrail.NAME)) {
             for (int i = 0; i < AuditTrail.REFUSED_MAX + 7; i++) {
-                log.refused(request, 401);
+                log.refused(request, 401, "two\nlines");
             }
             assertThat(logged.lines()).hasSize(AuditTrail.REFUSED_MAX);
             later(1_000);
-            log.refused(request, 401);
+            log.refused(request, 401, "two\nlines");
             assertThat(logged.lines().getLast()).isEqualTo("event=refused who=anonymous role=none from=127.0.0.1"
-                    + " method=POST path=/api/values status=401 unlogged=7");
+                    + " method=POST path=/api/values status=401 unlogged=7 reason=\"two?lines\"");
         }
     }
 }

@@ -3,9 +3,17 @@ package io.synod.boot.jwt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import java.text.ParseException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,10 +28,10 @@ class ClaimedRightsTests {
             https://a.example/r | {"https://a.example/r":["write:lock:a"]}               | SUBMITTER | write:lock:a
             permissions         | {"permissions":["read:users","write:stream:a"]}        | SUBMITTER | write:stream:a
             roles               | {"roles":["read:billing:invoices","read:stream:a"]}    | READER    | read:stream:a
-            scope               | {"scope":"synod:reader write:stream:a"}                | READER    | write:stream:a
+            scope               | {"scope":"synod:reader write:stream:a"}                | READER    | read:stream:a
             """)
     void readsTheClaimsThatProvidersIssue(String name, String json, HttpRole role, String grant) throws ParseException {
-        ClaimedRights rights = ClaimedRights.of(JSONObjectUtils.parse(json), name);
+        ClaimedRights rights = read(json, name);
         assertThat(rights.role()).isEqualTo(role);
         assertThat(rights.grant()).hasToString(grant);
     }
@@ -31,24 +39,78 @@ class ClaimedRightsTests {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             null                                      | no such claim
-            []                                        | synod:all for all names
-            "operator read:users"                     | synod:all for all names
-            "synod:submitter"                         | synod:all for all names
-            "synod:submitter write-stream-a"          | synod:all for all names
-            "synod:all"                               | needs a role
-            "synod:reader synod:all read:stream:a"    | has both
+            []                                        | a role for all names
+            "operator read:users"                     | a role for all names
+            "synod:submitter"                         | a role for all names
+            "synod:submitter write-stream-a"          | a role for all names
+            "synod:all"                               | a role for all names
             {"synod:reader":true}                     | array of strings
             ["synod:reader",7]                        | array of strings
             "synod:submitter synod:write:stream:a"    | is none of
-            "synod:submitter write:streams:a"         | synod:all for all names
-            "synod:submitter wirte:stream:a"          | synod:all for all names
-            "synod:submitter write:stream"            | synod:all for all names
+            "synod:submitter write:streams:a"         | a role for all names
+            "synod:submitter wirte:stream:a"          | a role for all names
+            "synod:submitter write:stream"            | a role for all names
             "synod:submitter write:stream:"           | is empty
             ["write:stream:a synod:operator"]         | its prefix
             """)
     void aClaimWithoutRightsOrWithAMisspelledOneAllowsNothing(String json, String why) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClaimedRights.of(JSONObjectUtils.parse("{\"roles\":" + json + "}"), "roles"))
-                .withMessageContaining(why);
+                .isThrownBy(() -> read("{\"roles\":" + json + "}", "roles")).withMessageContaining(why);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            synod:operator write:stream:a write:stream:b | erase:stream:a erase:stream:b | erase:stream:PREFIX
+            synod:operator erase:stream:a write:stream:b | erase:stream:a write:stream:b | erase:stream:PREFIX
+            synod:reader write:stream:a                  | read:stream:a                 | remove it
+            synod:reader write:stream:a erase:stream:b   | read:stream:a erase:stream:b  | remove it
+            synod:all synod:operator write:stream:a      | write:stream:a                | synod:all:ROLE
+            synod:all synod:reader write:stream:a        | read:stream:a                 | synod:all:ROLE
+            """)
+    void ambiguousWordsComeWithAWarning(String words, String meaning, String advice) {
+        List<String> ambiguous = List.of(words.split(" ", -1));
+        assertThat(allowed(ambiguous)).isEqualTo(allowed(List.of(meaning.split(" ", -1))));
+        assertThat(ClaimedRights.of(ambiguous).ambiguity()).contains(advice);
+    }
+
+    @Test
+    void everySetOfWordsAllowsExactlyWhatItsWordsAllowAlone() {
+        List<String> all = List.of("synod:all:reader", "synod:all:submitter", "synod:all:operator", "read:stream:a",
+                "write:stream:b", "erase:stream:a", "write:object:a", "skip:lock:b", "write:consumer:a");
+        assertThat(all.stream().map(word -> allowed(List.of(word)))).doesNotHaveDuplicates();
+        for (int set = 1; set < 1 << all.size(); set++) {
+            List<String> words = BitSet.valueOf(new long[] {set}).stream().mapToObj(all::get).toList();
+            Set<String> sum = new TreeSet<>();
+            words.forEach(word -> sum.addAll(allowed(List.of(word))));
+            assertThat(allowed(words)).as("%s", words).isEqualTo(sum);
+            assertThat(ClaimedRights.of(words).ambiguity()).isNull();
+        }
+    }
+
+    private static Set<String> allowed(List<String> words) {
+        ClaimedRights rights = ClaimedRights.of(words);
+        Set<String> allowed = new TreeSet<>();
+        Map.of(Grant.Access.READ, HttpRole.READER, Grant.Access.WRITE, HttpRole.SUBMITTER, Grant.Access.OPERATE,
+                HttpRole.OPERATOR).forEach((access, role) -> {
+                    if (rights.role().includes(role)) {
+                        addCovered(rights.grant(), access, role, allowed);
+                    }
+                });
+        return allowed;
+    }
+
+    private static void addCovered(Grant grant, Grant.Access access, HttpRole role, Set<String> allowed) {
+        if (grant.coversAllNamesFor(role)) {
+            allowed.add(role.label());
+        }
+        for (Grant.Kind kind : Grant.Kind.values()) {
+            Stream.of("a", "b", "c").filter(name -> grant.allows(access, kind, name))
+                    .forEach(name -> allowed.add(access + " " + kind + " " + name));
+        }
+    }
+
+    private static ClaimedRights read(String json, String claim) throws ParseException {
+        return ClaimedRights.of(new TokenWords(new JwtSettings("http://localhost", "synod", claim))
+                .of(new JWTClaimsSet.Builder(JWTClaimsSet.parse(json)).audience("synod").subject("ada").build()));
     }
 }

@@ -34,6 +34,15 @@ class JwtSettingsTests {
             jwt.audience    |                                                     | needs an audience
             jwt.audience    | ''                                                  | needs an audience
             jwt.claim       | ''                                                  | must name a claim
+            jwt.subjects    | pod                                                 | needs a right
+            jwt.subjects    | pod read:stream:a write:streams:a                   | neither a right
+            jwt.subjects    | pod read:stream:a synod:operator                    | neither a right
+            jwt.subjects    | pod read:stream:a,pod read:stream:b                 | another entry
+            jwt.keys-url    | http://keys.example                                 | https URL
+            jwt.keys-url    | https://me:secret@keys.example                      | https URL
+            jwt.ca-file     | absent.pem                                          | path of a file
+            jwt.keys-token-file | token                                           | sent only to
+            jwt.resource-server | ''                                              | one resource server
             tokens-file     |                                                     | services call each other
             http-token-file |                                                     | services call each other
             """)

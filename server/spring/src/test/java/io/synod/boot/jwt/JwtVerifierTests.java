@@ -35,6 +35,9 @@ import io.synod.node.problem.ProblemException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -49,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JwtVerifierTests {
 
@@ -111,6 +115,8 @@ class JwtVerifierTests {
             assertRefused(verifier, signed(first, claims("aud", "account")), 401, "aud claim");
             assertRefused(verifier, signed(first, claims("aud", null)), 401, "aud claim");
             assertRefused(verifier, signed(first, claims("iss", settings.issuer() + "other")), 401, "iss claim");
+            assertRefused(verifier, signed(first, claims("cnf", Map.of("jkt", "a"))), 401, "binds it to a key");
+            assertRefused(verifier, signed(first, claims("cnf", Map.of("x5t#S256", "a"))), 401, "binds it to a key");
             assertRefused(verifier, signed(first, claims("exp", null)), 401, "exp and sub");
             assertRefused(verifier, signed(first, claims("exp", "never")), 401, "malformed");
             assertRefused(verifier, signed(first, claims("sub", null)), 401, "exp and sub");
@@ -231,6 +237,63 @@ class JwtVerifierTests {
     }
 
     @Test
+    void aStartWithoutKeysIsAnOutageThatEndsWithoutAnyCall() throws JOSEException {
+        published = "<html>";
+        try (JwtVerifier verifier = verifier(new Timing(Duration.ofMillis(100), Duration.ZERO, SOON, SOON))) {
+            assertRefused(verifier, signed(first, claims()), 503, "have not arrived");
+            assertThat(verifier.outage()).contains("no JSON object");
+            publish(first);
+            await().atMost(SOON).until(() -> verifier.outage() == null && !verifier.isCutOff());
+            published = "<html>";
+            await().atMost(SOON).until(verifier::isCutOff);
+            assertThat(verifier.outage()).isNull();
+        }
+    }
+
+    @Test
+    void aWorkloadGetsRightsByItsSubjectOrByTheScopesOfOneResourceServer() throws JOSEException {
+        JwtSettings workloads = new JwtSettings(settings.issuer(), "synod", "roles",
+                Map.of("ada", List.of("read:stream:a")), "api", settings.keys());
+        try (JwtVerifier verifier = new JwtVerifier(workloads, new ProviderKeys(workloads, ON_DEMAND), () -> now);
+                JwtVerifier plain = verifier(ON_DEMAND)) {
+            assertThat(accepted(verifier, signed(first, claims("roles", null))).grant()).hasToString("read:stream:a");
+            String machine = scoped(null, "api/write:stream:b other/write:stream:c write:stream:d");
+            assertThat(accepted(verifier, machine).grant()).hasToString("read:stream:a write:stream:b");
+            assertRefused(plain, machine, 401, "aud claim");
+            assertRefused(plain, scoped("synod", "synod/write:stream:b"), 403, "no rights");
+            assertRefused(verifier, scoped(null, "write:stream:b api/test/write:stream:b"), 401, "aud claim");
+            assertRefused(verifier, scoped("other", "api/write:stream:b"), 401, "aud claim");
+        }
+    }
+
+    private String scoped(@Nullable String audience, String scopes) throws JOSEException {
+        Map<String, Object> claims = new HashMap<>(claims("aud", audience).toJSONObject());
+        claims.put("roles", scopes);
+        return signed(first, new Payload(claims));
+    }
+
+    @Test
+    void keysAtAnotherAddressAreFetchedWithThePresentToken(@TempDir Path directory) throws Exception {
+        description = "<html>";
+        provider.createContext("/guarded", exchange -> {
+            try (exchange) {
+                boolean isKnown = "Bearer new".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+                exchange.sendResponseHeaders(isKnown ? 200 : 401, 0);
+                exchange.getResponseBody().write(published.getBytes(UTF_8));
+            }
+        });
+        Path token = Files.writeString(directory.resolve("token"), "old");
+        var source = new JwtSettings.KeySource(URI.create(settings.issuer() + "guarded"), token, null);
+        ProviderClient client =
+                new ProviderClient(new JwtSettings(settings.issuer(), "synod", "roles", Map.of(), null, source), SOON);
+        assertThatIOException().isThrownBy(client::fetchKeys).withMessageContaining("status 401");
+        Files.writeString(token, "secret\nsecret");
+        assertThatIOException().isThrownBy(client::fetchKeys).withMessageNotContaining("secret");
+        Files.writeString(token, "new\n");
+        assertThat(client.fetchKeys().getKeys()).containsExactly(first.toPublicJWK());
+    }
+
+    @Test
     void aWrongAnswerOfTheProviderIsNamed() {
         published = "<html>";
         assertFetchFails(SOON, "no JSON object");
@@ -319,8 +382,6 @@ class JwtVerifierTests {
     }
 
     private void assertFetchFails(Duration timeout, String why) {
-        try (ProviderClient client = new ProviderClient(settings, timeout)) {
-            assertThatIOException().isThrownBy(client::fetchKeys).withMessageContaining(why);
-        }
+        assertThatIOException().isThrownBy(new ProviderClient(settings, timeout)::fetchKeys).withMessageContaining(why);
     }
 }

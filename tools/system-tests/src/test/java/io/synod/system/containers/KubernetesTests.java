@@ -42,6 +42,7 @@ class KubernetesTests {
     private static final String EVERYTHING = "--set tls.secretName=t,backup.claimName=b,storage.className=c,"
             + "monitoring.podMonitor=true,monitoring.alertRules=true,monitoring.dashboards=true,monitoring.labels.a=b,"
             + "antiAffinity=required,nodeSelector.a=b,tolerations[0].key=a,image.pullSecrets[0]=p,javaOptions=-Da=b,"
+            + "jwt.issuer=https://id.example,jwt.serviceAccounts=true,jwt.subjects.a[0]=read:stream:a,"
             + "priorityClassName=high,podAnnotations.a=1,topologySpreadConstraints[0].maxSkew=1,"
             + "topologySpreadConstraints[0].topologyKey=z,topologySpreadConstraints[0].whenUnsatisfiable=DoNotSchedule,"
             + "ingress.enabled=true,ingress.host=log.example,ingress.className=c,ingress.tlsSecretName=outer,"

@@ -38,6 +38,8 @@ public enum Requirement {
     JAVA21("a JDK 21 under /usr/lib/jvm, or where SYNOD_JAVA_21 says"),
     /** Wine, and a JDK for Windows that it runs. */
     WINE("the command wine, and a JDK 21 for Windows with bin/msvcp140.dll where SYNOD_JAVA_WINDOWS says"),
+    /** The archive of Keycloak, which only the long tier downloads. */
+    KEYCLOAK("the command curl, and the archive of Keycloak that -Plong downloads"),
     /** The command {@code helm}. */
     HELM("the command helm"),
     /** A cluster of Kubernetes that has the project's images, and the commands {@code kubectl} and {@code helm}. */

@@ -128,7 +128,7 @@ public final class HttpPort implements AutoCloseable {
         own.add(new Binding(ReadApi.WEB_SOCKET,
                 request -> ServerWebSocket.serve(request, subscribers, node.learner().log(), silenceNanosMax)));
         own.add(new Binding(ConnectionApi.WEB_SOCKET, request -> ServerWebSocket.serve(request, byUrl)));
-        ServedNode served = new ServedNode(node, new NodeReport(node, List::of), guard.tickets(), subscribers);
+        ServedNode served = new ServedNode(node, new NodeReport(node, List::of, null), guard.tickets(), subscribers);
         return new CallServer(table, guard, table.bind(served, own).stream()
                 .filter(binding -> binding.call().whyNotEmbedded() == null).toList(), node.sharing());
     }

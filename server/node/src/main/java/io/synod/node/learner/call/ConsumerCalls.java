@@ -95,7 +95,7 @@ public final class ConsumerCalls {
             }
             if (waitedNanos >= graceNanos) {
                 for (AtomicAppend.Move move : moves) {
-                    if (consumers.ask(state -> hasRefused(move, state))) {
+                    if (wasRefused(move)) {
                         var unused = run(move.consumer(), OperatorCalls.makeWay(move, waitedNanos));
                     }
                 }
@@ -110,6 +110,11 @@ public final class ConsumerCalls {
             return 0;
         }
         return hasRefused(move, log) ? OperatorCalls.graceNanos(move, state) : Long.MAX_VALUE;
+    }
+
+    /** Returns whether the log has refused a move for want of its consumer's epoch. */
+    public boolean wasRefused(AtomicAppend.Move move) throws InterruptedException {
+        return consumers.ask(state -> hasRefused(move, state));
     }
 
     private static boolean hasRefused(AtomicAppend.Move move, LogState log) {
