@@ -4,6 +4,7 @@ import traceback
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from itertools import islice
+from queue import SimpleQueue
 from time import monotonic
 from typing import Any
 
@@ -80,12 +81,58 @@ def test_a_new_websocket_takes_the_last_token_while_the_supplier_fails_until_a_h
     url: str, issuer: Issuer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("synod._tokens._FRESH_SECONDS", 0)
-    monkeypatch.setattr("synod._cluster._RENEWAL_PAUSES_SECONDS", (0, 0))
-    with synod.connect(url, tokens=["secret-1"].pop) as log:
+    with synod.connect(url, tokens=["secret-1"].pop, timeout=1.5) as log:
+        log.stream().read()
         log.append(1)
         issuer.expire()
         with pytest.raises(synod.SynodError, match="has raised IndexError"):
             log.append(2)
+
+
+@pytest.mark.parametrize(
+    ("in_outage", "message"),
+    [
+        (lambda: int("down"), "has raised ValueError"),
+        (threading.Event().wait, "has not answered"),
+        (lambda: "eyJh.first.signed", "wrong-token"),
+    ],
+)
+def test_followers_and_a_consumer_outlast_an_outage_of_the_provider_and_ask_seldom(
+    url: str, hosts: list[MockHost], caplog: pytest.LogCaptureFixture, in_outage: Callable[[], Any], message: str
+) -> None:
+    is_down, asked = False, 0
+    seen: SimpleQueue[int] = SimpleQueue()
+
+    def token() -> Any:
+        nonlocal asked
+        asked += is_down
+        return in_outage() if is_down else hosts[0].token
+
+    def follow() -> None:
+        for entry in log.stream("in").follow():
+            seen.put(entry.value)
+
+    for host in hosts:
+        host.token = "eyJh.first.signed"
+    with ThreadPoolExecutor(5) as pool, synod.connect(url, tokens=token, timeout=1.4) as log:
+        runs = [pool.submit(follow) for _ in range(4)]
+        runs.append(pool.submit(log.consumer("c", "in").for_each, lambda entry: seen.put(entry.value)))
+        log.append(1, streams="in")
+        assert [seen.get(timeout=20) for _ in runs] == [1] * 5
+        is_down = True
+        for host in hosts:
+            host.token = "eyJh.next.signed"
+        with pytest.raises(synod.UnavailableError, match=message):
+            log.stream().read()
+        with pytest.raises(synod.NotSubmittedError, match=message):
+            log.append(0, key="k")
+        is_down = False
+        with synod.connect(url, tokens=token) as other:
+            other.append(2, streams="in")
+        assert [seen.get(timeout=20) for _ in runs] == [2] * 5
+    assert [run.exception() for run in runs] == [None] * 5
+    assert asked <= 10
+    assert "there is no valid token" in caplog.text
 
 
 def test_a_host_that_refuses_every_token_is_passed_over(url: str, hosts: list[MockHost], issuer: Issuer) -> None:

@@ -1,5 +1,5 @@
 import { loopTime } from './clock.js';
-import { InvalidRequestError } from './errors.js';
+import { AuthError, InvalidRequestError, SynodError } from './errors.js';
 import { type Attempt, Failover, type Limits } from './failover.js';
 import { bodyOf, Failure, TokenError } from './problems.js';
 import { pause, unlessAborted } from './signals.js';
@@ -30,6 +30,8 @@ const NO_LOG = '0000000000000000';
 const READ_INDEX_WAIT_MILLIS = 3000;
 /** The pauses before a call asks for another token. A supplier, or a host, may learn of a new token a little late. */
 const RENEWAL_PAUSES_MILLIS = [0, 100, 400, 1000, 1500];
+/** In an outage of the provider, a call pauses at least so long before each further try. */
+const OUTAGE_PAUSE_MILLIS = 250;
 
 /** A host may have restarted since it gave a read index, and a proxy may pass each request to another learner. */
 export function requireReached<P extends Paged>(page: P, point: ReadIndex): P {
@@ -73,18 +75,37 @@ export class Cluster {
     const noting: Attempt<R> = (origin, abort) => attempt(origin, abort).catch((error: unknown) => {
       // The fault may be the host's, whose clock or tokens may differ from those of the others.
       if (error instanceof TokenError) next = this.origins[(this.origins.indexOf(origin) + 1) % this.origins.length];
+      // A consumer that stands by gets only refusals, which show a valid token too.
+      if (error instanceof SynodError && !(error instanceof AuthError)) this.tokens.onAccepted();
       throw error;
     });
     for (let renewals = 0, triedAt = -Infinity; ; renewals++) {
       try {
         await unlessAborted(signals, () => this.tokens.renew(triedAt));
         triedAt = performance.now();
-        return await this.#callHosts(door, limits, noting, next);
+        const result = await this.#callHosts(door, limits, noting, next);
+        this.tokens.onAccepted();
+        return result;
       } catch (error) {
+        const outage = this.tokens.outageOf(error);
+        if (outage !== undefined) {
+          await this.#awaitTurn(limits, triedAt, renewals === 0 ? 0 : OUTAGE_PAUSE_MILLIS);
+          if (loopTime() >= deadline) throw outage;
+          continue;
+        }
         const millis = RENEWAL_PAUSES_MILLIS[renewals] ?? Infinity;
         if (!(error instanceof TokenError) || loopTime() + millis >= deadline) throw error;
         await unlessAborted(signals, () => pause(millis, this.closed));
       }
+    }
+  }
+
+  /** Waits until the supplier may be asked again, another call has got a token, or the deadline has come. */
+  async #awaitTurn({ signal, deadline }: Limits, triedAt: number, millisMin: number): Promise<void> {
+    let millis = Math.max(millisMin, this.tokens.restMillis(triedAt));
+    for (; millis > 0 && loopTime() < deadline; millis = this.tokens.restMillis(triedAt)) {
+      const step = Math.min(millis, OUTAGE_PAUSE_MILLIS, deadline - loopTime());
+      await unlessAborted([signal, this.closed], () => pause(step, this.closed));
     }
   }
 

@@ -1,5 +1,5 @@
 import { alarm, loopTime } from './clock.js';
-import { AuthError, InvalidRequestError } from './errors.js';
+import { AuthError, InvalidRequestError, messageOf, UnavailableError } from './errors.js';
 import { isError } from './identity.js';
 import { TokenError } from './problems.js';
 
@@ -7,8 +7,15 @@ import { TokenError } from './problems.js';
 export type TokenSupplier = () => string | PromiseLike<string>;
 
 const SUPPLY_MILLIS_MAX = 10_000;
-/** New connections share an answer of this age, so that an outage of the hosts does not flood the token's provider. */
+/** New connections share an answer of this age. */
 const FRESH_MILLIS = 1000;
+/** In an outage of the provider, the rest between two questions to the supplier doubles up to the limit. */
+const REST_MILLIS_MIN = 250;
+const REST_MILLIS_MAX = 5000;
+/** A supplier may be a little late with its next token, which is not worth a warning. */
+const QUIET_QUESTIONS = 3;
+const WARNING_MILLIS = 60_000;
+const JWT = /^eyJ[\w=-]+\.[\w=-]+\.[\w=-]+$/;
 
 /** The token that requests carry. It is fixed, or comes from a supplier, whose answer all waiting calls share. */
 export class Tokens {
@@ -19,6 +26,13 @@ export class Tokens {
   #askedAt = -Infinity;
   #pending: Promise<void> | undefined;
   #cancelAlarm: (() => void) | undefined;
+  #wasAccepted = false;
+  /** How often the supplier was asked since a host last accepted a token. */
+  #questions = 0;
+  #restsUntil = -Infinity;
+  /** Why the last question brought no token. */
+  #failure: unknown;
+  #warnedAt = -Infinity;
 
   /** @param timeout that of calls. The supplier gets half of it, so that its silence is not blamed on the hosts */
   constructor(fixed?: string, supplier?: TokenSupplier, timeout = Infinity) {
@@ -53,7 +67,37 @@ export class Tokens {
    * valid. If a host refuses that token, the call asks the supplier again, and reports its failure.
    */
   async renewForSocket(): Promise<void> {
-    if (performance.now() - this.#askedAt >= FRESH_MILLIS) await this.renew(Infinity).catch(() => undefined);
+    // While no host serves, one question is enough. Providers limit and bill their tokens.
+    if (this.#questions > 0 || performance.now() - this.#askedAt < FRESH_MILLIS) return;
+    await this.renew(Infinity).catch(() => undefined);
+  }
+
+  onAccepted(): void {
+    this.#wasAccepted = true;
+    this.#questions = 0;
+    this.#restsUntil = -Infinity;
+  }
+
+  /**
+   * Returns the outage that an error stands for, and warns of it; undefined if it is none. A supplier that has worked
+   * shows an outage by failing or by a stale JWT. Any other token is refused because an operator has withdrawn it.
+   */
+  outageOf(error: unknown): UnavailableError | undefined {
+    const isStale = error instanceof TokenError && JWT.test(this.#token ?? '');
+    const hasFailed = this.#failure !== undefined && (error === this.#failure || error instanceof TokenError);
+    if (!this.#wasAccepted || !(isStale || hasFailed)) return undefined;
+    const cause = this.#failure ?? error;
+    const message = `there is no valid token: ${messageOf(cause)}`;
+    if ((hasFailed || this.#questions > QUIET_QUESTIONS) && performance.now() - this.#warnedAt >= WARNING_MILLIS) {
+      this.#warnedAt = performance.now();
+      console.warn('%s', `Synod's client keeps trying, since ${message}`);
+    }
+    return new UnavailableError(message, { cause });
+  }
+
+  /** Returns how long a call must wait in an outage before it calls {@link renew} with the same argument. */
+  restMillis(after: number): number {
+    return this.#suppliedAt > after ? 0 : this.#restsUntil - performance.now();
   }
 
   close(): void {
@@ -69,9 +113,14 @@ export class Tokens {
     try {
       this.#token = await Promise.race([tokenOf(supplier), silence]);
       this.#suppliedAt = performance.now();
+      this.#failure = undefined;
+    } catch (error) {
+      this.#failure = error;
+      throw error;
     } finally {
       this.#cancelAlarm?.();
       this.#askedAt = performance.now();
+      this.#restsUntil = this.#askedAt + Math.min(REST_MILLIS_MAX, REST_MILLIS_MIN * 2 ** this.#questions++);
       this.#pending = undefined;
     }
   }

@@ -68,13 +68,53 @@ void describe('tokens', { concurrency: true }, () => {
   test('a new WebSocket takes the last token while the supplier fails, until a host refuses it', async (t) => {
     const { open, expire } = await guarded(t);
     let asked = 0;
-    const log = await open({ tokens: () => asked++ === 0 ? 'secret-1' : assert.fail() });
+    const log = await open({ tokens: () => asked++ === 0 ? 'secret-1' : assert.fail(), timeout: 2000 });
     const staleAt = performance.now() + 1000;
     await until(() => performance.now() > staleAt);
     await log.append(1);
     assert.equal(asked, 2);
     expire();
     await assert.rejects(log.append(2), /the supplier of tokens has thrown/);
+  });
+
+  test('followers and a consumer outlast an outage of the provider, warn of it, and ask seldom', async (t) => {
+    const warn = t.mock.method(console, 'warn', () => undefined);
+    const [stale, next] = ['eyJh.first.signed', 'eyJh.next.signed'];
+    const outages: [() => string | Promise<string>, RegExp][] = [
+      [() => { throw new RangeError(); }, /no valid token.*RangeError/],
+      [() => new Promise(() => undefined), /no valid token.*has not answered/],
+      [() => stale, /no valid token.*wrong-token/],
+    ];
+    await Promise.all(outages.map(async ([inOutage, message]) => {
+      const { a, b, open } = await mockCluster(t);
+      let supply: typeof inOutage = () => stale;
+      let asked = 0;
+      const tokens = () => {
+        asked++;
+        return supply();
+      };
+      const log = await open({ tokens, timeout: 1500 });
+      const seen: unknown[] = [];
+      const runs = Promise.all([
+        log.consumer('c', ['in']).forEach(({ value }) => void seen.push(value)),
+        ...range(9).map(async () => {
+          for await (const { value } of log.stream('in').follow()) seen.push(value);
+        }),
+      ]);
+      await log.append(1, { streams: ['in'] });
+      await until(() => seen.length === 10);
+      [supply, asked] = [inOutage, 0];
+      [a, b].forEach((host) => host.replaceToken(next));
+      await assert.rejects(log.stream().read(), { name: 'UnavailableError', message });
+      await assert.rejects(log.append(0), { name: 'NotSubmittedError', message });
+      await until(() => warn.mock.calls.some((call) => message.test(String(call.arguments[1]))));
+      assert.ok(asked <= 10, `${asked} questions`);
+      supply = () => next;
+      await (await open({}, `${next}@`)).append(2, { streams: ['in'] });
+      await until(() => seen.filter((value) => value === 2).length === 10);
+      await log.close();
+      await runs;
+    }));
   });
 
   test('a host that refuses every token is passed over', async (t) => {

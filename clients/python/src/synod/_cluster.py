@@ -39,6 +39,8 @@ _ATTEMPT_SECONDS = 15.0
 _SECOND_OPINION_SECONDS = 1.0
 _RENEWAL_PAUSES_SECONDS = (0.0, 0.1, 0.4, 1.0, 1.5)
 """The pauses before a call asks for another token. A supplier, or a host, may learn of a new token a little late."""
+_OUTAGE_PAUSE_SECONDS = 0.25
+"""In an outage of the provider, a call looks so often whether it may try again."""
 
 # At the level DEBUG, websockets logs the headers of a handshake, and so the token.
 _socket_logger = logging.getLogger("synod.websockets")
@@ -162,7 +164,7 @@ class Cluster:
 
         The host that served last is asked first. The next host joins when one fails, or after `hedge_seconds`.
         `discard` gets the results that come too late. If a supplied token is refused, the hosts are asked again with
-        a new token.
+        a new token. An outage of the token's provider is waited out as one of the hosts is.
         """
 
         def has_ended() -> bool:
@@ -183,14 +185,31 @@ class Cluster:
                 if race.refuser is not None:
                     # The fault may be the host's, whose clock or tokens may differ from those of the others.
                     self.demote(role, race.refuser)
-                if not wants_new_token(error) or self.clock.now() + pause >= deadline:
+                outage = self._tokens.outage_of(error)
+                if not outage and (not wants_new_token(error) or self.clock.now() + pause >= deadline):
                     raise
+            except SynodError as error:
+                if error.problem is not None:
+                    # A consumer that stands by gets only refusals, which show a valid token too.
+                    self._tokens.on_accepted()
+                raise
             finally:
                 race.end(discard)
-            await self.clock.sleep(pause)
+            await self.clock.sleep(min(pause, _OUTAGE_PAUSE_SECONDS) if outage else pause)
+            if outage and not await self._await_turn(tried, deadline, has_ended):
+                raise outage
+        self._tokens.on_accepted()
         for passed in race.hosts[: race.hosts.index(host)]:
             self.demote(role, passed)
         return result
+
+    async def _await_turn(self, refused: int, deadline: float, has_ended: Callable[[], bool]) -> bool:
+        """Waits until the supplier may be asked again, or another call has got a token. False at the deadline."""
+        while (seconds := deadline - self.clock.now()) > 0:
+            if has_ended() or not self._tokens.is_resting(refused):
+                return True
+            await self.clock.sleep(min(seconds, _OUTAGE_PAUSE_SECONDS))
+        return False
 
     async def _renew(self, refused: int, has_ended: Callable[[], bool]) -> None:
         """Waits for a later token than the one of that number, if there is a supplier."""

@@ -2,20 +2,28 @@
 
 import asyncio
 import inspect
+import logging
 import math
 import re
 from collections.abc import Awaitable, Callable
 from time import monotonic
 from typing import TypeAlias
 
-from ._errors import AuthError, InvalidRequestError, token_error
+from ._errors import AuthError, InvalidRequestError, UnavailableError, token_error, wants_new_token
 from ._native import in_thread
 
 Supplier: TypeAlias = Callable[[], str | Awaitable[str]]
 
 _SUPPLY_SECONDS_MAX = 10.0
 _FRESH_SECONDS = 1.0
-"""New connections share an answer of this age, so that an outage of the hosts does not flood the token's provider."""
+"""New connections share an answer of this age."""
+_REST_SECONDS_MIN = 0.25
+_REST_SECONDS_MAX = 5.0
+"""In an outage of the provider, the rest between two questions to the supplier doubles up to this limit."""
+_QUIET_SECONDS = 1.0
+"""A supplier may be a little late with its next token, so only a longer rest is worth a warning."""
+_WARNING_SECONDS = 60.0
+_JWT = re.compile(r"eyJ[\w=-]+\.[\w=-]+\.[\w=-]+")
 
 
 def check_supplier(fixed: str | None, supplier: Supplier | None) -> None:
@@ -39,12 +47,43 @@ class Tokens:
         """How many tokens the supplier has given."""
         self.pending: asyncio.Task[AuthError | None] | None = None
         """The latest question to the supplier."""
+        self._failure: AuthError | None = None
+        """Why the last question brought no token."""
+        self._was_accepted = False
+        self._rest_seconds = 0.0
+        """0 if a host has accepted a token since the last question."""
+        self._warned_at = -math.inf
 
     def authorization(self) -> dict[str, str]:
         return {} if self.token is None else {"Authorization": f"Bearer {self.token}"}
 
     def is_fresh(self) -> bool:
-        return monotonic() - self._asked_at < _FRESH_SECONDS
+        # While no host serves, one question is enough. Providers limit and bill their tokens.
+        return self._rest_seconds > 0 or monotonic() - self._asked_at < _FRESH_SECONDS
+
+    def on_accepted(self) -> None:
+        self._was_accepted = True
+        self._rest_seconds = 0.0
+
+    def outage_of(self, error: AuthError) -> UnavailableError | None:
+        """Returns the outage that an error stands for, and warns of it; `None` if it is none.
+
+        A supplier that has worked shows an outage by failing or by a stale JWT. Any other token is refused because an
+        operator has withdrawn it.
+        """
+        is_stale = wants_new_token(error) and _JWT.fullmatch(self.token or "")
+        has_failed = self._failure is not None and (error.args == self._failure.args or wants_new_token(error))
+        if not (self.is_supplied and self._was_accepted and (is_stale or has_failed)):
+            return None
+        outage = UnavailableError(f"there is no valid token: {self._failure or error}")
+        if (has_failed or self._rest_seconds > _QUIET_SECONDS) and monotonic() - self._warned_at >= _WARNING_SECONDS:
+            self._warned_at = monotonic()
+            logging.getLogger("synod").warning("The client keeps trying, since %s", outage)
+        return outage
+
+    def is_resting(self, refused: int) -> bool:
+        """Returns whether a call must wait in an outage before it calls `renew` with the same argument."""
+        return self.number <= refused and monotonic() - self._asked_at < self._rest_seconds
 
     def renew(self, refused: int) -> asyncio.Task[AuthError | None] | None:
         """Returns the task that gets a later token than the one of that number, or `None` if no task is needed."""
@@ -55,6 +94,11 @@ class Tokens:
         return self.pending
 
     async def _ask(self, supplier: Supplier) -> AuthError | None:
+        self._failure = await self._take_token(supplier)
+        self._rest_seconds = min(_REST_SECONDS_MAX, max(_REST_SECONDS_MIN, 2 * self._rest_seconds))
+        return self._failure
+
+    async def _take_token(self, supplier: Supplier) -> AuthError | None:
         # The error is returned, because raising it here would attach the supplier's exception as its context.
         limit = asyncio.timeout(self._supply_seconds)
         try:
