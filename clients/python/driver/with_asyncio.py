@@ -1,8 +1,7 @@
 """Lets Synod's system tests and its torture use the API for asyncio, as clients/DRIVERS.md describes."""
 
 import asyncio
-from functools import partial
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 import wire
